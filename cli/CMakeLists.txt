@@ -13,26 +13,21 @@ foreach(pair "ci|CiTopic" "faults|FaultsTopic" "soak|SoakTopic")
   list(APPEND topics ${text})
 endforeach()
 
-set(prelude ${CMAKE_CURRENT_BINARY_DIR}/script_prelude.cc)
-add_custom_command(OUTPUT ${prelude} COMMAND ${CMAKE_COMMAND} -DFILE=${CMAKE_CURRENT_SOURCE_DIR}/../report/bundle/prelude.sh -DHEADER=report/bundle/script.h
-    -DFUNCTION=csnake::cli::ScriptPrelude -DOUT=${prelude} -P ${PROJECT_SOURCE_DIR}/cmake/EmbedText.cmake
-  DEPENDS ../report/bundle/prelude.sh ${PROJECT_SOURCE_DIR}/cmake/EmbedText.cmake VERBATIM)
-
 # These files do not use CLI11. Its header would add about three seconds to each, for the validators that it defines.
-csnake_library(cli SOURCES ${topics} ${prelude} ../report/bundle/script.cc
-  assess.cc bounds.cc terminal/colour.cc committed.cc common.cc completion.cc
-  decisions.cc exit_codes.cc files.cc guards.cc terminal/interrupt.cc known.cc terminal/log.cc open_campaign.cc terminal/output.cc
-  terminal/progress.cc reference.cc reports.cc retry.cc soaks.cc
-  kinds.cc terminal/standard_streams.cc
+csnake_library(cli SOURCES ${topics}
+  terminal/colour.cc common.cc completion.cc
+  exit_codes.cc files.cc terminal/interrupt.cc terminal/log.cc terminal/output.cc
+  terminal/progress.cc reference.cc reports.cc soaks.cc
+  terminal/standard_streams.cc
   PUBLIC csnake::model csnake::input csnake::config csnake::store csnake::runner csnake::fca csnake::solver csnake::stitcher
-         csnake::campaign csnake::doctor csnake::setup csnake::slurm csnake::report csnake::gate csnake::explorer csnake::score fmt::fmt
+         csnake::campaign csnake::doctor csnake::setup csnake::slurm csnake::report csnake::gating csnake::bundle csnake::explorer csnake::score fmt::fmt
   PRECOMPILED unoptimised)
 
 add_executable(csnake
   commands/cmd_baseline.cc commands/cmd_build.cc commands/cmd_clean.cc commands/cmd_completion.cc commands/cmd_doctor.cc commands/cmd_explore.cc commands/cmd_export.cc
   commands/cmd_findings.cc commands/cmd_gate.cc commands/cmd_guard.cc commands/cmd_help.cc commands/cmd_init.cc commands/cmd_merge.cc commands/cmd_plan.cc commands/cmd_report.cc commands/cmd_repro.cc
   commands/cmd_run.cc commands/cmd_runs.cc commands/cmd_sites.cc commands/cmd_soak.cc commands/cmd_status.cc commands/cmd_task.cc commands/doctor_soaks.cc executor.cc main.cc
-  ../report/bundle/bundle.cc tests.cc tree.cc usage.cc)
+  tests.cc tree.cc usage.cc)
 target_compile_definitions(csnake PRIVATE CSNAKE_VERSION="${PROJECT_VERSION}")
 target_link_libraries(csnake PRIVATE csnake_options csnake::cli CLI11::CLI11)
 csnake_precompile(csnake program)

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "cli/bounds.h"
+#include "campaign/gating/project.h"
 #include "cli/command.h"
 #include "cli/terminal/output.h"
 
@@ -15,7 +15,7 @@ model::Result<report::Subject> SubjectOf(const config::Config& config, const cam
                           .findings = analysis.findings,
                           .project = config.name,
                           .campaign = analysis.campaign,
-                          .overruns = OverrunsOf(config, analysis.soak_trials)};
+                          .overruns = campaign::OverrunsOf(config, analysis.soak_trials)};
   if (!finding.empty()) {
     const auto cycle = campaign::FindCycle(analysis, finding);
     if (!cycle) return std::unexpected(cycle.error());

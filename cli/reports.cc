@@ -43,14 +43,14 @@ void Locate(const config::Config& config, report::Subject& subject) {
 
 }  // namespace
 
-model::Result<report::Subject> JudgedSubject(const config::Config& config, const Assessment& assessment,
+model::Result<report::Subject> JudgedSubject(const config::Config& config, const campaign::Assessment& assessment,
                                              const std::string& finding) {
   auto subject = SubjectOf(config, assessment.now.analysis, finding);
   if (!subject) return subject;
   Locate(config, *subject);
   std::ranges::copy(assessment.judgement.overruns, std::back_inserter(subject->overruns));
-  subject->judged = gate::JudgedOf(assessment.judgement);
-  subject->verdict = gate::VerdictOf(assessment.judgement);
+  subject->judged = report::JudgedOf(assessment.judgement);
+  subject->verdict = report::VerdictOf(assessment.judgement);
   return subject;
 }
 

@@ -7,9 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "cli/assess.h"
+#include "campaign/gating/assess.h"
 #include "config/config.h"
 #include "report/formats/formats.h"
+#include "report/text/judgement.h"
 
 namespace csnake::cli {
 
@@ -19,7 +20,7 @@ struct WantedReport {
 };
 
 // As SubjectOf(), with the verdict, and with paths from the top of the repository. Refers to `assessment`.
-model::Result<report::Subject> JudgedSubject(const config::Config& config, const Assessment& assessment,
+model::Result<report::Subject> JudgedSubject(const config::Config& config, const campaign::Assessment& assessment,
                                              const std::string& finding);
 
 // A subject without findings whose verdict is inconclusive. `config` is null when csnake.yml could not be read.

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "model/code/site.h"
-#include "report/text/overrun.h"
+#include "report/text/verdict.h"
 #include "soak/stored.h"
 
 namespace csnake::cli {

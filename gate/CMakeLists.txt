@@ -1,7 +1,6 @@
-find_package(nlohmann_json REQUIRED)
-find_package(yaml-cpp REQUIRED)
-csnake_library(gate SOURCES baseline.cc compare.cc guard.cc place.cc story.cc triage.cc triage_edit.cc tried.cc update.cc verdict.cc verdict_text.cc
-               PUBLIC csnake::model csnake::store csnake::report PRIVATE csnake::input fmt::fmt nlohmann_json::nlohmann_json yaml-cpp
+csnake_library(gate SOURCES match/cells.cc match/compare.cc match/condition.cc match/damage.cc match/likeness.cc match/place.cc match/story.cc
+                            match/tried.cc match/update.cc match/worse.cc
+                            rules/bounds.cc rules/gaps.cc rules/guard.cc rules/scenarios.cc rules/times.cc rules/verdict.cc
+               PUBLIC csnake::model csnake::store csnake::committed PRIVATE fmt::fmt
                PRECOMPILED unoptimised)
-target_sources(csnake_gate PRIVATE bounds.cc cells.cc condition.cc damage.cc former_ids.cc gaps.cc likeness.cc scenarios.cc times.cc worse.cc)
-csnake_batch(csnake_gate 3 story.cc verdict.cc)
+csnake_batch(csnake_gate 3 match/story.cc rules/verdict.cc)

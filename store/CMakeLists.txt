@@ -19,3 +19,4 @@ target_sources(csnake_store PRIVATE committed/folder_lock.cc campaign/retries.cc
 target_sources(csnake_store PRIVATE programs/libtool.cc spool/server_traces.cc)
 target_link_libraries(csnake_store PRIVATE PkgConfig::LIBELF fmt::fmt)
 csnake_batch(csnake_store 6 campaign/analysis_cache.cc)
+add_subdirectory(committed)

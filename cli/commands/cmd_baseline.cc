@@ -9,16 +9,17 @@
 #include <optional>
 
 #include "campaign/gating/basis.h"
-#include "cli/bounds.h"
+#include "campaign/gating/decisions.h"
+#include "campaign/gating/known.h"
+#include "campaign/gating/project.h"
 #include "cli/command.h"
-#include "cli/committed.h"
-#include "cli/decisions.h"
-#include "cli/known.h"
 #include "cli/terminal/colour.h"
 #include "cli/terminal/log.h"
-#include "gate/gaps.h"
-#include "gate/times.h"
-#include "gate/update.h"
+#include "cli/terminal/output.h"
+#include "gate/match/update.h"
+#include "gate/rules/gaps.h"
+#include "gate/rules/times.h"
+#include "report/formats/verdict_json.h"
 #include "report/text/log_text.h"
 #include "report/text/matrix.h"
 #include "report/text/verdict.h"
@@ -31,10 +32,12 @@ using model::Code;
 using model::Fail;
 using model::Result;
 
+enum class Use { kRead, kWrite };
+
 // Everything that these commands begin with.
 struct Project {
   config::Config config;
-  Now now;
+  campaign::Now now;
   gate::Known known;
   std::shared_ptr<void> lock;  // Of its committed files, if they are to be changed.
 };
@@ -44,17 +47,17 @@ Result<Project> Open(const Globals& globals, Use use) {
   if (!config) return std::unexpected(config.error());
   auto lock = use == Use::kWrite ? store::LockFolder(config->root) : std::shared_ptr<void>();
   if (!lock) return std::unexpected(lock.error());
-  auto known = ReadKnown(*config, Use::kWrite);
+  auto known = campaign::ReadKnown(*config);
   if (!known) return std::unexpected(known.error());
   const auto campaign = store::Campaign::Open(config->root, store::OpenMode::kRead);
   if (!campaign) return std::unexpected(campaign.error());
-  auto now = ReadNow(**campaign, *config);
+  auto now = campaign::ReadNow(**campaign, *config, report::kWording);
   if (!now) return std::unexpected(now.error());
   return Project{*std::move(config), *std::move(now), *std::move(known), *std::move(lock)};
 }
 
 // The index of the story of a finding or of damage.
-Result<size_t> FindStory(const Now& now, const std::string& prefix) {
+Result<size_t> FindStory(const campaign::Now& now, const std::string& prefix) {
   if (!prefix.starts_with("d-")) return campaign::FindFinding(now.analysis, prefix);
   std::optional<size_t> found;
   const auto fits = [&](const std::string& id) { return id.starts_with(prefix); };
@@ -92,15 +95,15 @@ Result<void> TellLimits(const config::Config& config) {
 void UpdateOutcomes(const Project& project, gate::Baseline& baseline) {
   const gate::Places& code = project.now.tried.code;
   const gate::Outcomes before = baseline.outcomes;
-  const std::vector<gate::SoakOutline> soaks = OutlinesOf(project.config);
+  const std::vector<gate::SoakOutline> soaks = campaign::OutlinesOf(project.config);
   const auto can_recur = [&](const gate::CellKey& key) { return gate::CanRecur(key, soaks, code); };
   baseline.outcomes = gate::UpdateOutcomes(before, project.now.cells, baseline.stories, code, can_recur);
   std::map<std::string, std::vector<gate::CellKey>> lists;  // By the words that introduce them.
   const auto tell = [&](const gate::CellKey& key) {
     const auto is_measured = [&](const gate::Cell& cell) { return gate::IsSame(key, cell.key, code); };
     if (std::ranges::any_of(project.now.cells, is_measured)) return;
-    lists[key.soak + (can_recur(key) ? ": kept, because this campaign has no such trial: "
-                                     : ": removed, because no campaign can repeat the trial: ")]
+    lists[ToText(key.soak) + (can_recur(key) ? ": kept, because this campaign has no such trial: "
+                                             : ": removed, because no campaign can repeat the trial: ")]
         .push_back(key);
   };
   std::ranges::for_each(before.times, tell, &gate::CellTimes::key);
@@ -140,7 +143,7 @@ class BaselineCommand final : public Command {
 
  private:
   Result<std::string> Change(Project& project) {
-    const std::string path = BaselinePath(project.config);
+    const std::string path = campaign::BaselinePath(project.config);
     const gate::Baseline& before = project.known.baseline;
     if (action_ == "init" && std::filesystem::exists(path))
       return Fail(Code::kInvalidArgument,
@@ -154,9 +157,10 @@ class BaselineCommand final : public Command {
       ids = gate::ChangedIds(before, project.now.stories, project.now.tried);
     }
     const auto rename = [&](const std::string& text) {
-      return gate::RenameDecisions(text, ids, project.config.gate.triage);
+      return store::RenameDecisions(text, ids, project.config.gate.triage);
     };
-    if (auto good = SaveKnown(project.config, *after, rename); !good) return std::unexpected(good.error());
+    if (auto good = campaign::SaveKnown(project.config, *after, rename, WriteFile); !good)
+      return std::unexpected(good.error());
     const size_t damage = CountDamage(*after), damage_before = CountDamage(before);
     return fmt::format("{}: {}, {} before; {}commit it with the code", project.config.gate.baseline,
                        report::Counted(after->stories.size() - damage, "finding"),
@@ -211,18 +215,18 @@ class TriageCommand final : public Command {
   static Result<std::string> List(const Globals& globals) {
     const auto config = LoadConfig(globals);
     if (!config) return std::unexpected(config.error());
-    const auto known = ReadKnown(*config);
+    const auto known = campaign::ReadKnown(*config, PrintToLog);
     if (!known) return std::unexpected(known.error());
     std::string text;
     for (const gate::Decision& one : known->decisions)
-      text += fmt::format("{}  {:<14}  {:<10}  {}{}\n", one.id, gate::ToName(one.state),
+      text += fmt::format("{}  {:<14}  {:<10}  {}{}\n", one.id, ToName(one.state),
                           one.expires.empty() ? "for good" : one.expires, one.reason,
-                          gate::IsExpired(one, Today()) ? " (expired)" : "");
+                          store::IsExpired(one, campaign::Today()) ? " (expired)" : "");
     return text + fmt::format("{} in {}", report::Counted(known->decisions.size(), "decision"), config->gate.triage);
   }
 
   Result<std::string> Set(const Globals& globals) {
-    const auto state = gate::StateFromName(state_);
+    const auto state = store::StateFromName(state_);
     if (!state)
       return Fail(Code::kInvalidArgument,
                   "say what you decided: csnake triage set FP false-positive, expected or accepted");
@@ -233,11 +237,14 @@ class TriageCommand final : public Command {
     const gate::Story& story = project->now.stories[*index];
     decision_.state = *state;
     decision_.id = story.id;
-    if (auto good = Decide(project->config, std::array{gate::Change{story.id, decision_}}, project->now.stories); !good)
+    if (auto good = campaign::Decide(project->config, std::array{store::Change{story.id, decision_}},
+                                     project->now.stories, WriteFile);
+        !good)
       return std::unexpected(good.error());
-    return fmt::format("{} is {} now{}; commit {} and {}", story.id, state_,
-                       gate::IsExpired(decision_, Today()) ? ", but that day is over, so it counts as new" : "",
-                       project->config.gate.triage, project->config.gate.baseline);
+    return fmt::format(
+        "{} is {} now{}; commit {} and {}", story.id, state_,
+        store::IsExpired(decision_, campaign::Today()) ? ", but that day is over, so it counts as new" : "",
+        project->config.gate.triage, project->config.gate.baseline);
   }
 
   // By the file alone: the finding may be gone.
@@ -246,11 +253,11 @@ class TriageCommand final : public Command {
     if (!config) return std::unexpected(config.error());
     const auto lock = store::LockFolder(config->root);
     if (!lock) return std::unexpected(lock.error());
-    const auto known = ReadKnown(*config);
+    const auto known = campaign::ReadKnown(*config, PrintToLog);
     if (!known) return std::unexpected(known.error());
     const auto id = DecidedId(known->decisions);
     if (!id) return id;
-    if (auto good = Decide(*config, std::array{gate::Change{*id, std::nullopt}}, {}); !good)
+    if (auto good = campaign::Decide(*config, std::array{store::Change{*id, std::nullopt}}, {}, WriteFile); !good)
       return std::unexpected(good.error());
     return *id + " counts as new again, if it still occurs";
   }
@@ -292,18 +299,19 @@ class DiffCommand final : public Command {
     const auto after = Open(In(globals, after_), Use::kRead);
     if (!after) return Report(after.error());
     gate::Judgement judgement = gate::Judge({.baseline = before->baseline, .decisions = {}}, after->now.stories,
-                                            after->now.tried, {.fail_on = {}, .today = Today()});
+                                            after->now.tried, {.fail_on = {}, .today = campaign::Today()});
     const std::vector<model::Survival>& survival = after->now.analysis.findings.survival;
     const gate::Outcomes& outcomes = before->baseline.outcomes;
     for (const auto& notes : {gate::SlowerCells(outcomes, after->now.cells, after->now.tried.code),
                               gate::OneSidedTimes(outcomes, after->now.cells, after->now.tried.code, before_, after_)})
       judgement.notes.insert(judgement.notes.end(), notes.begin(), notes.end());
     std::string text;
-    const report::MatrixSide later{after_, survival, OverrunsOf(after->config, after->now.analysis.soak_trials)};
+    const report::MatrixSide later{after_, survival,
+                                   campaign::OverrunsOf(after->config, after->now.analysis.soak_trials)};
     for (const report::Matrix& matrix : report::SideBySide({before_, before->survival, before->overruns}, later))
       text += report::MatrixText(matrix, HasColours()) + "\n";
-    text += gate::ToText(judgement) + fmt::format("from {} to {}: {}\n", before_, after_, gate::Counts(judgement));
-    Print(globals.json() ? gate::ToJson(judgement) : text);
+    text += report::ToText(judgement) + fmt::format("from {} to {}: {}\n", before_, after_, report::Counts(judgement));
+    Print(globals.json() ? report::ToJson(judgement) : text);
     return kPass;
   }
 
@@ -322,7 +330,7 @@ class DiffCommand final : public Command {
   Result<Earlier> Before(const Globals& globals) const {
     const std::string path = std::filesystem::path(globals.directory) / before_;
     if (std::filesystem::is_regular_file(path)) {
-      const auto file = ReadBaseline(path, before_);
+      const auto file = campaign::ReadBaseline(path, before_);
       if (!file) return std::unexpected(file.error());
       return Earlier{*file};
     }
@@ -331,7 +339,8 @@ class DiffCommand final : public Command {
     const std::vector<model::Survival>& survival = project->now.analysis.findings.survival;
     gate::Baseline baseline = gate::Update({}, project->now.stories, project->now.tried);
     baseline.outcomes = gate::UpdateOutcomes({}, project->now.cells, baseline.stories, project->now.tried.code, {});
-    return Earlier{std::move(baseline), survival, OverrunsOf(project->config, project->now.analysis.soak_trials)};
+    return Earlier{std::move(baseline), survival,
+                   campaign::OverrunsOf(project->config, project->now.analysis.soak_trials)};
   }
 
   std::string before_, after_;

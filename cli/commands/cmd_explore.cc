@@ -12,22 +12,22 @@
 #include <thread>
 
 #include "campaign/analysis.h"
+#include "campaign/gating/decisions.h"
+#include "campaign/gating/known.h"
+#include "campaign/gating/project.h"
 #include "campaign/tests/refusals.h"
-#include "cli/bounds.h"
 #include "cli/command.h"
-#include "cli/decisions.h"
 #include "cli/files.h"
-#include "cli/kinds.h"
-#include "cli/known.h"
 #include "cli/terminal/interrupt.h"
 #include "cli/terminal/output.h"
-#include "gate/times.h"
+#include "gate/rules/times.h"
 #include "report/explorer/api/api.h"
 #include "report/explorer/api/saved_page.h"
 #include "report/explorer/api/triage.h"
 #include "report/explorer/api/watch.h"
 #include "report/explorer/server/page.h"
 #include "report/explorer/server/server.h"
+#include "report/text/judgement.h"
 #include "runner/tests/repro.h"
 #include "runner/tests/revision.h"
 
@@ -68,14 +68,14 @@ Result<explorer::Command> Repeat(const config::Config& config, const store::Camp
 // Says of each finding what the baseline knows, and what that has besides; nothing without one.
 Result<void> CompareWithBaseline(const config::Config& config, const store::Campaign& campaign,
                                  const campaign::Analysis& analysis, explorer::Analysed& analysed) {
-  const auto text = ReadBaselineText(config);
+  const auto text = campaign::ReadBaselineText(config);
   if (!text) return std::unexpected(text.error());
   if (text->empty()) return {};
-  auto baseline = gate::BaselineFromText(*text, config.gate.baseline);
+  auto baseline = store::BaselineFromText(*text, config.gate.baseline);
   if (!baseline) return std::unexpected(baseline.error());
   const auto tried = gate::ReadTried(campaign, analysis.soak_trials);
   if (!tried) return std::unexpected(tried.error());
-  const auto stories = gate::StoriesOf(analysis.catalogue, analysis.findings);
+  const auto stories = gate::StoriesOf(analysis.catalogue, analysis.findings, report::kWording);
   const auto cells = gate::CellsOf(analysis.catalogue, analysis.findings.survival);
   analysed.baseline = explorer::BaselineTimes{
       gate::SlowerCells(baseline->outcomes, cells, tried->code),
@@ -115,21 +115,22 @@ std::function<std::vector<explorer::TriageChange>()> TriageChanges(const config:
   };
 }
 
-Result<void> DecideNow(const config::Config& config, std::span<const gate::Change> changes) {
+Result<void> DecideNow(const config::Config& config, std::span<const store::Change> changes) {
   const auto campaign = store::Campaign::Open(config.root, store::OpenMode::kRead);
-  const auto now = campaign ? ReadNow(**campaign, config) : std::unexpected(campaign.error());
-  return now ? Decide(config, changes, now->stories) : std::unexpected(now.error());
+  const auto now =
+      campaign ? campaign::ReadNow(**campaign, config, report::kWording) : std::unexpected(campaign.error());
+  return now ? campaign::Decide(config, changes, now->stories, WriteFile) : std::unexpected(now.error());
 }
 
 std::shared_ptr<explorer::TriageFile> TriageFor(const config::Config& config) {
   return std::make_shared<explorer::TriageFile>(
-      explorer::TriageOptions{.path = TriagePath(config),
+      explorer::TriageOptions{.path = campaign::TriagePath(config),
                               .name = config.gate.triage,
                               .folder = config.root,
-                              .read = ReadText,
+                              .read = campaign::ReadText,
                               .write = [&config](auto changes) { return DecideNow(config, changes); },
                               .changes = TriageChanges(config),
-                              .today = Today});
+                              .today = campaign::Today});
 }
 
 explorer::Conclusions ConclusionsFor(const config::Config& config) {
@@ -142,7 +143,7 @@ explorer::Conclusions ConclusionsFor(const config::Config& config) {
             analysed.findings = std::move(analysis->findings);
             analysed.unstable_terms = std::move(analysis->unstable_terms);
             analysed.catalogue = std::move(analysis->catalogue);
-            analysed.overruns = OverrunsOf(config, analysis->soak_trials);
+            analysed.overruns = campaign::OverrunsOf(config, analysis->soak_trials);
             analysed.trials = std::move(analysis->soak_trials);
             return analysed;
           },
@@ -222,8 +223,8 @@ class ExploreCommand final : public Command {
     CatchInterrupts();
     const explorer::Watch watch({.root = config.root,
                                  .conclusions = conclusions,
-                                 .triage = TriagePath(config),
-                                 .baseline = BaselinePath(config),
+                                 .triage = campaign::TriagePath(config),
+                                 .baseline = campaign::BaselinePath(config),
                                  .api = api,
                                  .publish = [&](std::string live) { server->Publish(std::move(live)); }},
                                 snapshot);

@@ -6,12 +6,12 @@
 #include <regex>
 
 #include "campaign/analysis.h"
+#include "campaign/gating/known.h"
+#include "campaign/gating/project.h"
 #include "campaign/tests/refusals.h"
 #include "campaign/tests/replay.h"
-#include "cli/bounds.h"
 #include "cli/command.h"
 #include "cli/finding_counts.h"
-#include "cli/known.h"
 #include "cli/soaks.h"
 #include "cli/terminal/colour.h"
 #include "model/findings/cycle.h"
@@ -23,6 +23,7 @@
 #include "report/text/condition.h"
 #include "report/text/evidence.h"
 #include "report/text/fold.h"
+#include "report/text/judgement.h"
 #include "report/text/log_text.h"
 #include "report/text/outage.h"
 #include "report/text/story.h"
@@ -184,7 +185,7 @@ class AnalyzeCommand final : public Command {
     return WithAnalysis(globals, options_, [&](const config::Config& config, const campaign::Analysis& analysis) {
       if (globals.json())
         Print(report::ToJson(analysis.catalogue, analysis.findings, analysis.campaign,
-                             OverrunsOf(config, analysis.soak_trials)));
+                             campaign::OverrunsOf(config, analysis.soak_trials)));
       else
         Print((globals.verbosity > 0 ? EdgeList(analysis) : "") + Summary(analysis));
       return kPass;
@@ -228,7 +229,7 @@ class CyclesCommand final : public Command {
   }
   int Run(const Globals& globals) override {
     return WithAnalysis(globals, options_, [&](const config::Config& config, campaign::Analysis& analysis) -> int {
-      const report::Overruns overruns = OverrunsOf(config, analysis.soak_trials);
+      const report::Overruns overruns = campaign::OverrunsOf(config, analysis.soak_trials);
       const std::string summary = Summary(analysis);
       if (const auto good = KeepChosen(analysis); !good) return Report(good.error());
       if (!globals.json())
@@ -249,11 +250,12 @@ class CyclesCommand final : public Command {
   model::Result<void> KeepChosen(campaign::Analysis& analysis) const {
     model::Findings& findings = analysis.findings;
     if (!baseline_.empty()) {
-      const auto baseline = ReadBaseline(baseline_, baseline_);
+      const auto baseline = campaign::ReadBaseline(baseline_, baseline_);
       if (!baseline) return std::unexpected(baseline.error());
       std::vector<model::Cluster> fresh;
-      for (const gate::Compared& one : gate::Compare(baseline->stories, gate::StoriesOf(analysis.catalogue, findings),
-                                                     gate::CodeOf(analysis.catalogue)))
+      for (const gate::Compared& one :
+           gate::Compare(baseline->stories, gate::StoriesOf(analysis.catalogue, findings, report::kWording),
+                         gate::CodeOf(analysis.catalogue)))
         if (one.status == gate::Status::kNew && *one.now < findings.clusters.size())
           fresh.push_back(findings.clusters[*one.now]);
       findings.clusters = std::move(fresh);
@@ -290,7 +292,7 @@ class ShowCommand final : public Command {
                           if (!cycle) return Report(cycle.error());
                           if (globals.json())
                             Print(report::ToJson(analysis.catalogue, analysis.findings, analysis.campaign,
-                                                 OverrunsOf(config, analysis.soak_trials), *cycle));
+                                                 campaign::OverrunsOf(config, analysis.soak_trials), *cycle));
                           else
                             PrintFolded(Text(config, analysis, **cycle));
                           return kPass;

@@ -3,16 +3,11 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "campaign/phases.h"
-#include "cli/assess.h"
+#include "campaign/gating/run_gate.h"
 #include "cli/command.h"
-#include "cli/committed.h"
 #include "cli/executor.h"
 #include "cli/files.h"
-#include "cli/guards.h"
-#include "cli/open_campaign.h"
 #include "cli/reports.h"
-#include "cli/retry.h"
 #include "cli/terminal/colour.h"
 #include "cli/terminal/interrupt.h"
 #include "cli/terminal/log.h"
@@ -20,6 +15,7 @@
 #include "cli/terminal/progress.h"
 #include "cli/tests.h"
 #include "report/formats/drawing.h"
+#include "report/formats/verdict_json.h"
 #include "report/text/matrix.h"
 
 namespace csnake::cli {
@@ -115,71 +111,38 @@ class GateCommand final : public Command {
     return good;
   }
 
-  Result<Assessment> Check(const Globals& globals, const config::Config& config) const {
-    const auto known = ReadKnown(config);
-    if (!known) return std::unexpected(known.error());
-    auto committed = ReadCommitted(config, known->baseline);
-    if (!committed) return std::unexpected(committed.error());
+  // Flags go over the profile that --profile named.
+  Result<campaign::GateOptions> OptionsFor(const config::Config& config) const {
     const auto shard = model::ShardFromText(shard_);
     if (!shard) return std::unexpected(shard.error());
+    const campaign::GateOptions options{
+        .budget = budget_.empty() ? config.profile.budget : config::ParseBudget(budget_),
+        .since = since_.empty() ? config.profile.changed_since : since_,
+        .shard = *shard};
+    if (!budget_.empty() && !options.budget)
+      return Fail(Code::kInvalidArgument, "cannot read --budget " + budget_ + ": write 15m, 500runs or 500runs/15m");
+    if (!options.Tries() && !shard_.empty())
+      return Fail(Code::kInvalidArgument,
+                  "--shard says what to try, and nothing is tried without --budget or --changed-since");
+    return options;
+  }
+
+  Result<campaign::Assessment> Check(const Globals& globals, const config::Config& config) const {
+    const auto known = campaign::ReadKnown(config, PrintToLog);
+    if (!known) return std::unexpected(known.error());
+    const auto options = OptionsFor(config);
+    if (!options) return std::unexpected(options.error());
     CatchInterrupts();
-    const auto campaign = OpenForGate(config, !budget_.empty() || !since_.empty());
+    const auto campaign = campaign::OpenForGate(config, *options, PrintToLog);
     if (!campaign) return std::unexpected(campaign.error());
     ProgressLine progress(globals.verbosity, config.root);
     const auto cluster = executor_.Open(globals, config, progress);
     if (!cluster) return std::unexpected(cluster.error());
-    const Workplace place{config, **campaign, progress, cluster->get()};
-    const auto tried = Try(place, *known, *shard, ScenarioFinder(*std::move(committed)));
-    if (!tried) return std::unexpected(tried.error());
-    if (*cluster) (*cluster)->LimitWaits();
-    auto assessment = Assess(config, *known, **campaign, *shard);
-    if (!assessment) return std::unexpected(tried->failed.value_or(assessment.error()));
-    if (assessment->other_build) return std::unexpected(*assessment->other_build);
-    if (auto good = RepeatSlowCells(place, *known, *shard, *assessment); !good) return std::unexpected(good.error());
-    // What the tests and the other soaks showed stands, and may fail the build.
-    if (tried->failed) gate::AddGap(tried->failed->message, assessment->judgement);
-    // A damaged record of the last gate is written anew.
-    const GuardOptions guards{.all = tried->soaks.has_value(),
-                              .shard = *shard,
-                              .earlier = store::ReadRetries(**campaign).value_or(std::vector<store::Retry>())};
-    if (auto good = RetryFatal(place, *assessment, tried->soaks.has_value()); !good)
-      return std::unexpected(good.error());
-    if (auto good = RunGuards(place, guards, *assessment); !good) return std::unexpected(good.error());
-    return assessment;
+    return campaign::RunGate({config, **campaign, progress, cluster->get(), Interrupted(), report::kWording}, *known,
+                             *options);
   }
 
-  // Flags go over the profile that --profile named.
-  Result<campaign::CampaignReport> Try(const Workplace& place, const gate::Known& known, const model::Shard& shard,
-                                       soak::FindScenarios scenarios) const {
-    const config::Config& config = place.config;
-    const auto budget = budget_.empty() ? config.profile.budget : config::ParseBudget(budget_);
-    const std::string& since = since_.empty() ? config.profile.changed_since : since_;
-    if (!budget_.empty() && !budget)
-      return model::Fail(model::Code::kInvalidArgument,
-                         "cannot read --budget " + budget_ + ": write 15m, 500runs or 500runs/15m");
-    if (!budget && since.empty() && !shard_.empty())
-      return model::Fail(model::Code::kInvalidArgument,
-                         "--shard says what to try, and nothing is tried without --budget or --changed-since");
-    if (!budget && since.empty()) return {};
-    campaign::CampaignOptions options{.since = since, .takes_over = true, .scenarios = std::move(scenarios)};
-    options.tests.budget = budget.value_or(config::Budget{});
-    options.fails = [&] {
-      const auto assessment = Assess(config, known, place.campaign, shard);  // The last assessment tells of an error.
-      if (assessment && !assessment->judgement.violations.empty()) return true;
-      return assessment && std::ranges::any_of(assessment->judgement.findings, [](const gate::Finding& one) {
-               return one.fatal && one.story.margin && !one.story.open;
-             });
-    };
-    options.tests.aim.shard = shard;
-    options.tests.cluster = place.cluster;
-    auto report = campaign::RunCampaign(config, std::move(options), place.campaign, place.sink, Interrupted());
-    if (!report) return report;
-    if (report->failed && report->failed->code != Code::kUnavailable) return std::unexpected(*report->failed);
-    if (report->interrupted) return model::Fail(model::Code::kInterrupted, "interrupted before the verdict");
-    return report;
-  }
-
-  int Tell(const config::Config& config, Assessment& assessment) const {
+  int Tell(const config::Config& config, campaign::Assessment& assessment) const {
     auto subject = JudgedSubject(config, assessment, "");
     if (!subject) return EndEarly(&config, subject.error());
     gate::Judgement& judgement = assessment.judgement;
@@ -188,7 +151,7 @@ class GateCommand final : public Command {
     if (const auto written = WriteReports(wanted_, *subject); !written) {
       PrintToLog("csnake: " + written.error().message + "\n");
       gate::AddGap(written.error().message, judgement);
-      subject->verdict = gate::VerdictOf(judgement);
+      subject->verdict = report::VerdictOf(judgement);
       (void)WriteReports(Replaceable(wanted_), *subject);  // It fails for the same cause, which was told.
     }
     Annotate(*subject);
@@ -198,8 +161,8 @@ class GateCommand final : public Command {
         matrices +=
             report::MatrixText(report::MatrixOf(survival, subject->overruns), HasColours() && !TakesStdout(wanted_)) +
             "\n";
-    Answer(json_ ? gate::ToJson(judgement)
-                 : matrices + gate::ToText(judgement) + gate::Sentence(judgement, pictures.value_or("")));
+    Answer(json_ ? report::ToJson(judgement)
+                 : matrices + report::ToText(judgement) + report::Sentence(judgement, pictures.value_or("")));
     return ExitCodeOf(gate::Conclude(judgement));
   }
 
@@ -210,7 +173,7 @@ class GateCommand final : public Command {
     if (const auto written = WriteReports(wanted_, subject); !written && written.error().message != error.message)
       Report(written.error());
     Annotate(subject);
-    Answer(json_ ? gate::InconclusiveJson(error.message) : "INCONCLUSIVE: the gate ended before it could judge\n");
+    Answer(json_ ? report::InconclusiveJson(error.message) : "INCONCLUSIVE: the gate ended before it could judge\n");
     return code;
   }
 

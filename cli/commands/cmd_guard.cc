@@ -6,14 +6,16 @@
 #include <filesystem>
 #include <string_view>
 
+#include "campaign/gating/known.h"
+#include "campaign/gating/project.h"
 #include "cli/command.h"
-#include "cli/kinds.h"
-#include "cli/known.h"
 #include "cli/terminal/interrupt.h"
+#include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
-#include "gate/guard.h"
+#include "gate/rules/guard.h"
 #include "model/trials/held_test.h"
 #include "report/text/condition.h"
+#include "report/text/judgement.h"
 #include "report/text/log_text.h"
 #include "report/text/trials.h"
 #include "runner/tests/project.h"
@@ -128,7 +130,7 @@ class GuardCommand final : public Command {
   Result<std::string> Write(const config::Config& config) const {
     const auto campaign = store::Campaign::Open(config.root, store::OpenMode::kRead);
     if (!campaign) return std::unexpected(campaign.error());
-    const auto now = ReadNow(**campaign, config);
+    const auto now = campaign::ReadNow(**campaign, config, report::kWording);
     if (!now) return std::unexpected(now.error());
     const auto index = campaign::FindFinding(now->analysis, finding_);
     if (!index) return std::unexpected(index.error());
@@ -149,15 +151,15 @@ class GuardCommand final : public Command {
     std::error_code ignored;
     std::filesystem::create_directories(std::filesystem::path(config.root) / "csnake-guards", ignored);
     model::Confirmation confirmed = now->analysis.findings.confirmations[*outage];
-    confirmed.trigger = TriggerToRepeat(config, confirmed);
+    confirmed.trigger = campaign::TriggerToRepeat(config, confirmed);
     auto guard = gate::GuardOf(now->analysis.catalogue, confirmed, story.id, story.words,
-                               OrdinaryOf(now->analysis, confirmed.setup));
+                               campaign::OrdinaryOf(now->analysis, confirmed.setup));
     // A guard is run in other checkouts.
     if (std::string& program = guard.trigger.program; !program.empty())
       program = std::filesystem::proximate(program, config.root, ignored);
     const auto lock = store::LockFolder(config.root);
     if (!lock) return std::unexpected(lock.error());
-    if (auto good = WriteText(std::filesystem::path(config.root) / file, gate::ToText(guard)); !good)
+    if (auto good = WriteFile(std::filesystem::path(config.root) / file, ToText(guard)); !good)
       return std::unexpected(good.error());
     return ConditionLine(now->analysis.catalogue, confirmed.setup) + CtestLines(config, story.id, file);
   }
@@ -166,9 +168,9 @@ class GuardCommand final : public Command {
     const std::string path = std::filesystem::path(config.root) / file_;
     if (!std::filesystem::is_regular_file(path))
       return Report({model::Code::kNotFound, "there is no guard " + path + "; `csnake guard FP` writes one"});
-    const auto text = ReadText(path);
+    const auto text = campaign::ReadText(path);
     if (!text) return Report(text.error());
-    const auto guard = gate::GuardFromText(*text, file_);
+    const auto guard = store::GuardFromText(*text, file_);
     if (!guard) return Report(guard.error());
     CatchInterrupts();
     ProgressLine progress(globals.verbosity);

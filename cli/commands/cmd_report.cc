@@ -5,11 +5,9 @@
 #include <map>
 #include <vector>
 
-#include "cli/assess.h"
+#include "campaign/gating/run_gate.h"
 #include "cli/command.h"
-#include "cli/guards.h"
 #include "cli/reports.h"
-#include "cli/retry.h"
 #include "cli/terminal/log.h"
 #include "cli/terminal/output.h"
 #include "report/formats/formats.h"
@@ -38,7 +36,7 @@ class ReportCommand final : public Command {
     const auto config = LoadConfig(globals);
     if (!config) return EndEarly(wanted, nullptr, config.error());
     if (wanted.empty()) wanted.push_back({report::FindFormat("html"), std::string(report::FindFormat("html")->file)});
-    const auto assessment = Recall(*config);
+    const auto assessment = campaign::RecallGate(*config, report::kWording, PrintToLog);
     if (!assessment) return EndEarly(wanted, &*config, assessment.error());
     auto subject = JudgedSubject(*config, *assessment, finding_);
     if (!subject) return Report(subject.error());
@@ -48,7 +46,7 @@ class ReportCommand final : public Command {
     for (const WantedReport& one : wanted)
       if (!IsStdout(one.path)) written += fmt::format("{}{}", written.empty() ? "" : ", ", one.path);
     if (gate::Conclude(assessment->judgement) == gate::Ending::kInconclusive)
-      PrintToLog("csnake: " + gate::Sentence(assessment->judgement, ""));
+      PrintToLog("csnake: " + report::Sentence(assessment->judgement, ""));
     if (written.empty()) return kPass;
     const std::string text =
         report::Counted(report::FindingsOf(*subject).size(), "finding") + " written to " + written + "\n";
@@ -57,18 +55,6 @@ class ReportCommand final : public Command {
   }
 
  private:
-  static model::Result<Assessment> Recall(const config::Config& config) {
-    const auto known = ReadKnown(config);
-    if (!known) return std::unexpected(known.error());
-    const auto campaign = store::Campaign::Open(config.root, store::OpenMode::kRead);
-    if (!campaign) return std::unexpected(campaign.error());
-    auto assessment = Assess(config, *known, **campaign);
-    if (!assessment) return assessment;
-    if (auto good = RecallRetries(**campaign, *assessment); !good) return std::unexpected(good.error());
-    if (auto good = RecallGuards(**campaign, *assessment); !good) return std::unexpected(good.error());
-    return assessment;
-  }
-
   static int EndEarly(const std::vector<WantedReport>& wanted, const config::Config* config,
                       const model::Error& error) {
     if (const auto good = WriteReports(wanted, UnjudgedSubject(config, error.message)); !good) Report(good.error());

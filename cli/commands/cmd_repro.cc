@@ -6,8 +6,9 @@
 #include <utility>
 
 #include "campaign/analysis.h"
+#include "campaign/gating/known.h"
 #include "cli/command.h"
-#include "cli/known.h"
+#include "cli/files.h"
 #include "cli/terminal/interrupt.h"
 #include "report/bundle/bundle.h"
 #include "report/text/condition.h"
@@ -68,7 +69,9 @@ class ReproCommand final : public Command {
     const auto cycle = campaign::FindCycle(*analysis, finding_.substr(0, slash));
     if (!cycle) return Report(cycle.error());
     if (!bundle_.empty()) {
-      const auto how = WriteBundle(*config, **campaign, *analysis, finding_.substr(0, slash), bundle_);
+      const auto subject = SubjectOf(*config, *analysis, finding_.substr(0, slash));
+      if (!subject) return Report(subject.error());
+      const auto how = report::WriteBundle(*config, **campaign, *subject, analysis->soak_trials, bundle_);
       if (!how) return Report(how.error());
       Print(*how + "Look for passwords in it before you pass it on.\nwritten: " + bundle_ + "\n");
       return kPass;
@@ -98,15 +101,13 @@ class ReproCommand final : public Command {
   int Again(const config::Config& config, const campaign::Analysis& analysis, const model::Confirmation& outage) {
     const auto name = [&](const model::Fault& fault) { return report::Describe(analysis.catalogue, fault); };
     Print(fmt::format("# {}: {}\n", report::OneLine(report::NameOf(analysis.catalogue, outage.setup)),
-                      report::OneLine(report::NameOf(report::OnSystemClocks(outage.setup, outage.trigger), name))));
+                      report::OneLine(report::NameOf(outage.trigger, name))));
     CatchInterrupts();
     soak::Sites sites(config.root, {.targets = {}, .catalogue = analysis.catalogue, .across = {}, .binaries = {}});
-    if (clock_ == "simulated" && outage.setup.condition.clock_factor > 1)
-      return Report({model::Code::kInvalidArgument,
-                     "this outage needs faster clocks, which exist only in real time; leave --clock out"});
     const model::Clock clock =
         soak::ClockToRepeat(config, clock_ == "simulated" ? model::Clock::kSimulated : outage.clock);
-    const auto make = soak::TrialMaker(config, sites, clock, Interrupted(), OrdinaryOf(analysis, outage.setup));
+    const auto make =
+        soak::TrialMaker(config, sites, clock, Interrupted(), campaign::OrdinaryOf(analysis, outage.setup));
     if (!make) return Report(make.error());
     for (int i = 0; i < times_; ++i) {
       const auto trial = (*make)({outage.setup, outage.trigger, model::TrialRole::kConfirm});
@@ -116,7 +117,7 @@ class ReproCommand final : public Command {
           trial->clock == model::Clock::kSimulated ? " in simulated time" : "",
           trial->note.empty() ? "" : ", " + trial->note,
           report::DrawTimeline(
-              report::OnSystemClocks(outage.setup, trial->course),
+              trial->course,
               [&](const model::RateLine& rate) { return rate.fault ? name(*rate.fault) : std::string("health"); },
               TerminalWidth())));
       std::fflush(stdout);

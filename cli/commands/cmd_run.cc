@@ -6,9 +6,8 @@
 #include <nlohmann/json.hpp>
 
 #include "campaign/analysis.h"
+#include "campaign/gating/project.h"
 #include "campaign/phases.h"
-#include "cli/bounds.h"
-#include "cli/committed.h"
 #include "cli/executor.h"
 #include "cli/finding_counts.h"
 #include "cli/soaks.h"
@@ -69,7 +68,7 @@ class RunCommand final : public Command {
     ProgressLine progress(globals.verbosity, opened.config.root);
     campaign::CampaignOptions options{
         .tests = opened.options, .since = opened.config.profile.changed_since, .with_soaks = !tests_only_};
-    if (!tests_only_) options.scenarios = ScenarioFinder(opened.config, progress);
+    if (!tests_only_) options.scenarios = campaign::ScenarioFinder(opened.config, progress);
     auto cluster = executor_.Open(globals, opened.config, progress);
     if (!cluster) return Report(cluster.error());
     options.tests.cluster = cluster->get();
@@ -94,7 +93,7 @@ class RunCommand final : public Command {
     const auto analysis = campaign::Analyze(*opened.campaign, opened.config, {});
     if (!analysis) return Report(analysis.error());
     if (report.soaks && !globals.json())
-      Print(SoakText(analysis->catalogue, *report.soaks, OverrunsOf(opened.config, report.soaks->trials),
+      Print(SoakText(analysis->catalogue, *report.soaks, campaign::OverrunsOf(opened.config, report.soaks->trials),
                      TerminalWidth()));
     Print(globals.json() ? ToJson(report, *analysis) : ToText(report, *analysis));
     if (report.failed) return Report({report.failed->code, "no soak trials: " + report.failed->message});

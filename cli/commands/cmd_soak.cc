@@ -6,17 +6,17 @@
 #include <set>
 
 #include "campaign/analysis.h"
+#include "campaign/gating/project.h"
 #include "campaign/held/held_tests.h"
 #include "campaign/soaks/soak_campaign.h"
-#include "cli/bounds.h"
 #include "cli/command.h"
-#include "cli/committed.h"
 #include "cli/executor.h"
 #include "cli/soaks.h"
 #include "cli/terminal/interrupt.h"
 #include "cli/terminal/progress.h"
 #include "cli/tests.h"
 #include "config/soaks/find_event.h"
+#include "report/text/log_text.h"
 #include "report/text/story.h"
 #include "report/text/trials.h"
 
@@ -92,7 +92,7 @@ class SoakCommand final : public Command {
     CatchInterrupts();
     ProgressLine progress(globals.verbosity, config->root);
     if (globals.seed_given) options_.seed = globals.seed;
-    options_.session.sweep.scenarios = ScenarioFinder(*config, progress);
+    options_.session.sweep.scenarios = campaign::ScenarioFinder(*config, progress);
     auto cluster = executor_.Open(globals, *config, progress);
     if (!cluster) return Report(cluster.error());
     options_.cluster = cluster->get();
@@ -118,7 +118,7 @@ class SoakCommand final : public Command {
   static void Show(const Globals& globals, const config::Config& config, const model::Catalogue& catalogue,
                    const soak::Report& report) {
     if (globals.verbosity > 0 && !globals.json()) Print(report::TrialList(catalogue, report.trials));
-    const report::Overruns overruns = OverrunsOf(config, report.trials);
+    const report::Overruns overruns = campaign::OverrunsOf(config, report.trials);
     Print(globals.json() ? SoakJson(catalogue, report, overruns)
                          : SoakText(catalogue, report, overruns, TerminalWidth()));
   }

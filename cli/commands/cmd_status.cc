@@ -7,9 +7,9 @@
 #include <nlohmann/json.hpp>
 
 #include "campaign/analysis.h"
+#include "campaign/gating/project.h"
 #include "campaign/impact/stale.h"
 #include "campaign/tests/possible.h"
-#include "cli/bounds.h"
 #include "cli/command.h"
 #include "cli/finding_counts.h"
 #include "cli/terminal/colour.h"
@@ -44,7 +44,7 @@ model::Result<Status> Look(const config::Config& config, const store::Campaign& 
   auto analysis = campaign::Analyze(campaign, config, {});
   if (!analysis) return std::unexpected(analysis.error());
   status.analysis = *std::move(analysis);
-  status.overruns = OverrunsOf(config, status.analysis.soak_trials);
+  status.overruns = campaign::OverrunsOf(config, status.analysis.soak_trials);
   const auto possible = campaign::CountPossible(config, campaign, status.analysis.catalogue);
   if (!possible) return std::unexpected(possible.error());
   status.possible = *possible;

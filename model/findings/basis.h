@@ -1,6 +1,6 @@
 // model/findings/basis.h — what a verdict rests on: how much a stored campaign tried, and what it planned and did not do.
 //
-//   store/ + csnake.yml => campaign/gating/basis.h => Basis => gate/gaps.h (is it enough?) and report/text/verdict.h (in words)
+//   store/ + csnake.yml => campaign/gating/basis.h => Basis => gate/rules/gaps.h (is it enough?) and report/text/verdict.h (in words)
 #pragma once
 
 #include <cstddef>

@@ -11,7 +11,6 @@
 #include <sstream>
 
 #include "campaign/impact/named_inputs.h"
-#include "cli/files.h"
 #include "config/soaks/find_event.h"
 #include "report/bundle/script.h"
 #include "report/formats/drawing.h"
@@ -25,8 +24,9 @@
 #include "runner/programs.h"
 #include "runner/shell.h"
 #include "store/campaign/inputs.h"
+#include "store/replace_file.h"
 
-namespace csnake::cli {
+namespace csnake::report {
 namespace {
 
 namespace fs = std::filesystem;
@@ -113,12 +113,13 @@ class Bundle {
 
   Result<void> Write(const fs::path& folder) const {
     for (const auto& [name, text] : files_) {
-      if (auto good = WriteTo(folder / name, text); !good) return good;
       std::error_code error;
-      if (executable_.contains(name))
+      fs::create_directories((folder / name).parent_path(), error);
+      if (!error) error = store::ReplaceFile(folder / name, text);
+      if (!error && executable_.contains(name))
         fs::permissions(folder / name, fs::perms::owner_exec | fs::perms::group_exec | fs::perms::others_exec,
                         fs::perm_options::add, error);
-      if (error) return Fail(Code::kUnavailable, "cannot make " + name + " executable: " + error.message());
+      if (error) return Fail(Code::kUnavailable, "cannot write " + (folder / name).string() + ": " + error.message());
     }
     return {};
   }
@@ -160,9 +161,9 @@ std::string AddScript(const config::Config& config, const model::Catalogue& cata
                 : "With CSnake: csnake -C files soak --event " + runner::ShellWord(trial.trigger.event) + "\n");
   const model::Condition& condition = trial.setup.condition;
   const std::string warning =
-      !condition.slowed && condition.clock_factor == 1
+      !condition.slowed
           ? ""
-          : "The outage also needs " + report::PhraseOf(catalogue, condition) +
+          : "The outage also needs " + PhraseOf(catalogue, condition) +
                 ". That takes CSnake or a system that is as slow, so the script alone will probably show a recovery.";
   bundle.Add("repro.sh", ScriptOf(*soak, trial, warning), true);
   return "./repro.sh applies the trigger without CSnake, and ./repro.sh --control leaves it out.\n" +
@@ -171,43 +172,40 @@ std::string AddScript(const config::Config& config, const model::Catalogue& cata
 
 }  // namespace
 
-Result<std::string> WriteBundle(const config::Config& config, const store::Campaign& campaign,
-                                const campaign::Analysis& analysis, const std::string& finding,
-                                const std::string& folder) {
+Result<std::string> WriteBundle(const config::Config& config, const store::Campaign& campaign, const Subject& subject,
+                                std::span<const model::Trial> all_trials, const std::string& folder) {
   if (std::error_code ignored;
       fs::exists(folder, ignored) && !(fs::is_directory(folder, ignored) && fs::is_empty(folder, ignored)))
     return Fail(Code::kInvalidArgument, folder + " exists and is no empty folder: name another for --bundle");
-  const auto subject = SubjectOf(config, analysis, finding);
-  if (!subject) return std::unexpected(subject.error());
-  const std::vector<report::Finding> told = report::FindingsOf(*subject);
+  const std::vector<Finding> told = FindingsOf(subject);
   const model::Confirmation* outage = told.empty() ? nullptr : told.front().outage;
-  const auto trials = outage ? report::TrialsOf(*outage, analysis.soak_trials) : std::vector<const model::Trial*>();
+  const auto trials = outage ? TrialsOf(*outage, all_trials) : std::vector<const model::Trial*>();
   if (outage == nullptr || trials.empty())
     return Fail(Code::kInvalidArgument,
-                "no soak trial has shown this finding, so there is no outage to report; `csnake soak " + finding +
+                "no soak trial has shown this finding, so there is no outage to report; `csnake soak " + subject.only +
                     "` tries it");
   Bundle bundle(config, campaign);
-  const model::Trial* control = report::ControlOf(*trials.front(), analysis.soak_trials);
+  const model::Trial* control = ControlOf(*trials.front(), all_trials);
   if (auto good = bundle.AddLogs("outage", trials.front()); !good) return std::unexpected(good.error());
   if (auto good = bundle.AddLogs("control", control); !good) return std::unexpected(good.error());
   const auto versions = bundle.AddInputs();
   if (!versions) return std::unexpected(versions.error());
-  std::string how = AddScript(config, analysis.catalogue, *trials.front(), bundle) +
-                    "In the project that found it: " + report::ReproCommand(told.front().cluster->id, *outage) + "\n";
-  bundle.Add("finding.svg", report::ToSvg(*subject, told.front()));
+  std::string how = AddScript(config, subject.catalogue, *trials.front(), bundle) +
+                    "In the project that found it: " + ReproCommand(told.front().cluster->id, *outage) + "\n";
+  bundle.Add("finding.svg", ToSvg(subject, told.front()));
   bundle.Add(
       "README.md",
       fmt::format("# An outage that outlasts its trigger ({})\n\n{}\n![The course of the outage](finding.svg)\n\n"
                   "## How to repeat it\n\n{}\nEach line in logs/ begins with its seconds from the trigger.\n\n"
                   "## Evidence\n\n{}\n## Versions\n\n{}",
-                  told.front().cluster->id, Verbatim(report::BriefOf(analysis.catalogue, *outage).Lines()),
-                  Verbatim(report::Fold(how, kWidth)),
-                  Verbatim(report::Fold(report::Tell(analysis.catalogue, *outage, kWidth, {.whole = true}) +
-                                            report::ClientRetriesIn(*outage, analysis.soak_trials),
-                                        kWidth)),
+                  told.front().cluster->id, Verbatim(BriefOf(subject.catalogue, *outage).Lines()),
+                  Verbatim(Fold(how, kWidth)),
+                  Verbatim(Fold(
+                      Tell(subject.catalogue, *outage, kWidth, {.whole = true}) + ClientRetriesIn(*outage, all_trials),
+                      kWidth)),
                   Verbatim(*versions)));
   if (auto good = bundle.Write(folder); !good) return std::unexpected(good.error());
   return how;
 }
 
-}  // namespace csnake::cli
+}  // namespace csnake::report

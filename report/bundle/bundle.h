@@ -5,18 +5,20 @@
 //   repro.sh    script.h, where the trigger allows one
 #pragma once
 
+#include <span>
 #include <string>
 
-#include "campaign/analysis.h"
 #include "config/config.h"
+#include "report/text/subject.h"
 #include "store/campaign/campaign.h"
 
-namespace csnake::cli {
+namespace csnake::report {
 
-// Returns what the README says on how to repeat it. Errors: kInvalidArgument  `folder` is not empty, or no soak trial
-// has shown the finding; those of FindFinding(), the store and WriteTo().
+// `subject` is of one finding. Returns what the README says on how to repeat it.
+// Errors: kInvalidArgument  `folder` is not empty, or no soak trial has shown the finding;
+//         kUnavailable      a file cannot be written; those of the store.
 model::Result<std::string> WriteBundle(const config::Config& config, const store::Campaign& campaign,
-                                       const campaign::Analysis& analysis, const std::string& finding,
+                                       const Subject& subject, std::span<const model::Trial> all_trials,
                                        const std::string& folder);
 
-}  // namespace csnake::cli
+}  // namespace csnake::report

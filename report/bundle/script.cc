@@ -16,7 +16,7 @@
 #include "runner/programs.h"
 #include "runner/shell.h"
 
-namespace csnake::cli {
+namespace csnake::report {
 namespace {
 
 using config::Server;
@@ -237,4 +237,4 @@ std::string ScriptOf(const config::Soak& soak, const model::Trial& trial, const 
   return Writer(soak, trial).Text(warning);
 }
 
-}  // namespace csnake::cli
+}  // namespace csnake::report

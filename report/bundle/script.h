@@ -7,7 +7,7 @@
 #include "config/config.h"
 #include "model/trials/soak.h"
 
-namespace csnake::cli {
+namespace csnake::report {
 
 // Why no script can apply the trigger; empty when one can.
 std::string WhyNoScript(const config::Soak& soak, const model::Trigger& trigger);
@@ -17,4 +17,4 @@ std::string ScriptOf(const config::Soak& soak, const model::Trial& trial, const 
 
 std::string_view ScriptPrelude();  // prelude.sh
 
-}  // namespace csnake::cli
+}  // namespace csnake::report

@@ -65,7 +65,7 @@ void AddGone(Node main, const Subject& subject) {
   }
 }
 
-void AddSections(Node main, const Verdict& verdict) {
+void AddSections(Node main, const GateResult& verdict) {
   for (const Section& section : SectionsOf(verdict)) {
     Add(main, "h3", {}, section.title);
     Node list = Add(main, "ul", {{"style", "overflow-wrap:anywhere"}});

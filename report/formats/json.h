@@ -5,7 +5,7 @@
 
 #include "model/code/site.h"
 #include "model/findings/cycle.h"
-#include "report/text/overrun.h"
+#include "report/text/verdict.h"
 
 namespace csnake::report {
 

@@ -59,7 +59,7 @@ void AddCase(Node suite, const Subject& subject, const Finding& finding, Counts&
   }
 }
 
-void AddVerdictCases(Node suite, const Verdict& verdict, Counts& counts) {
+void AddVerdictCases(Node suite, const GateResult& verdict, Counts& counts) {
   const auto add = [&](const char* group, const std::string& name) {
     ++counts.tests;
     return Add(suite, "testcase", {{"classname", group}, {"name", name}, {"time", 0}});
@@ -85,7 +85,7 @@ void AddVerdictCases(Node suite, const Verdict& verdict, Counts& counts) {
   }
 }
 
-std::string VerdictText(const Verdict& verdict) {
+std::string VerdictText(const GateResult& verdict) {
   std::string text = verdict.sentence + "\n";
   if (!verdict.basis) return text;
   for (const std::string& line : RestsOn(*verdict.basis)) text += "rests on: " + OneLine(line) + "\n";

@@ -116,7 +116,7 @@ std::string List(std::string_view title, const std::vector<std::string>& lines) 
   return text + "\n";
 }
 
-std::string SectionsText(const Verdict& verdict) {
+std::string SectionsText(const GateResult& verdict) {
   std::string text;
   for (const Section& section : SectionsOf(verdict)) text += List(section.title, section.lines);
   return text;

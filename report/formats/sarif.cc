@@ -164,7 +164,7 @@ const char* LevelOf(const Finding& finding) {
 }
 
 // Without it, a run without results would say that the build is clean.
-Json Invocation(const Verdict& verdict) {
+Json Invocation(const GateResult& verdict) {
   Json notifications = Json::array();
   for (const std::string& gap : verdict.gaps)
     notifications.push_back({{"level", "error"}, {"message", Message("Not checked: " + gap + ".")}});
@@ -201,7 +201,7 @@ Json Result(const Subject& subject, const Finding& finding) {
 }
 
 // These have no line of source, so they stand at the first line of csnake.yml.
-void AddResultsOfBuild(const Subject& subject, const Verdict& verdict, Json& results) {
+void AddResultsOfBuild(const Subject& subject, const GateResult& verdict, Json& results) {
   const auto add = [&](RuleIndex rule, bool fails, const std::string& id, const std::string& words) {
     results.push_back(
         {{"ruleId", kRuleIds[rule]},

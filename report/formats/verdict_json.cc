@@ -48,9 +48,20 @@ Json ViolationJson(const Violation& one) {
   return json;
 }
 
+std::string Dump(const Json& json) { return json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n"; }
+
+Json JsonOf(const GateResult& verdict, Json findings, Json damage, const std::vector<std::string>& notes) {
+  Json json = {{"schema", 1}};
+  json.update(VerdictJson(verdict));
+  json["findings"] = std::move(findings);
+  json["damage"] = std::move(damage);
+  json["notes"] = notes;
+  return json;
+}
+
 }  // namespace
 
-Json VerdictJson(const Verdict& verdict) {
+Json VerdictJson(const GateResult& verdict) {
   Json down = Json::array();
   for (const StayedDown& one : verdict.stayed_down) {
     down.push_back(
@@ -66,6 +77,34 @@ Json VerdictJson(const Verdict& verdict) {
   for (const Violation& one : verdict.violations) json["violations"].push_back(ViolationJson(one));
   if (verdict.basis) json["basis"] = BasisJson(*verdict.basis);
   return json;
+}
+
+std::string InconclusiveJson(const std::string& why) {
+  return Dump(JsonOf(Inconclusive(why), Json::array(), Json::array(), {}));
+}
+
+std::string ToJson(const gate::Judgement& judgement) {
+  Json findings = Json::array(), damage = Json::array();
+  for (const gate::Finding& one : judgement.findings) {
+    Json json = {{"id", one.story.id},
+                 {"status", ToName(one.status)},
+                 {"verdict", VerdictName(one.story)},
+                 {"story", one.story.words},
+                 {"fatal", one.fatal},
+                 {"happened_again", one.again == gate::Again::kHappened}};
+    if (one.story.condition) json["condition"] = ConditionText(*one.story.condition);
+    if (!one.story.production.empty()) json["production"] = one.story.production;
+    if (one.may_be_old) json["may_be_old"] = true;
+    if (!one.note.empty()) json["note"] = one.note;
+    if (one.decision)
+      json["decision"] = {{"state", ToName(one.decision->state)},
+                          {"reason", one.decision->reason},
+                          {"owner", one.decision->owner},
+                          {"expires", one.decision->expires},
+                          {"expired", one.expired}};
+    (one.story.damage ? damage : findings).push_back(std::move(json));
+  }
+  return Dump(JsonOf(VerdictOf(judgement), std::move(findings), std::move(damage), judgement.notes));
 }
 
 }  // namespace csnake::report

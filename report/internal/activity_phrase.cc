@@ -12,7 +12,6 @@
 #include "model/runs/activity.h"
 #include "report/internal/outage_phrase.h"
 #include "report/internal/phrase.h"
-#include "report/internal/scaled.h"
 #include "report/text/condition.h"
 #include "report/text/timeline.h"
 
@@ -47,21 +46,13 @@ std::string Owner(const model::Catalogue& catalogue, const model::Fault& fault) 
   return name.empty() ? "a former server" : Code(name);
 }
 
-std::string BytesASecond(double bytes) { return Scaled(bytes, {"B/s", "kB/s", "MB/s", "GB/s"}, FormatRate); }
+using model::BytesASecond;
 
 }  // namespace
 
 bool IsBandwidth(const model::Fault& fault) {
   const disturb::Stress* stress = disturb::StressOf(fault.site);
   return stress != nullptr && stress->unit == disturb::Stress::Unit::kSpeed;
-}
-
-std::string FormatBandwidth(double cost_ns) { return BytesASecond(1e9 * model::kActivityBytes / cost_ns); }
-
-std::string FormatStress(const disturb::Stress& stress, double cost_ns) {
-  if (stress.unit == disturb::Stress::Unit::kFactor)
-    return fmt::format("{:.3g} times", 1 + cost_ns / model::kProcessorTickNs);
-  return stress.unit == disturb::Stress::Unit::kSpeed ? FormatBandwidth(cost_ns) : FormatCost(cost_ns);
 }
 
 std::string_view ActivityWords(model::SiteId site) { return WordingOf({.site = site}).name; }

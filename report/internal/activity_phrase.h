@@ -6,17 +6,15 @@
 
 #include "model/code/site.h"
 #include "model/disturb/stress.h"
+#include "model/figures.h"
 #include "model/trials/soak.h"
 
 namespace csnake::report {
 
 // Whether its cost is told as a bandwidth.
 bool IsBandwidth(const model::Fault& fault);
-// "4.1 MB/s", of the time that model::kActivityBytes take.
-std::string FormatBandwidth(double cost_ns);
-
-// "4.1 MB/s", "20 ms", "5 times".
-std::string FormatStress(const disturb::Stress& stress, double cost_ns);
+using model::FormatBandwidth;
+using model::FormatStress;
 
 std::string_view ActivityWords(model::SiteId site);  // "the disk reads of".
 // "the disk reads of `replica`", "new connections to `primary`", "the signal `lag`".

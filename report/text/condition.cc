@@ -10,19 +10,13 @@
 #include "model/runs/process_name.h"
 #include "report/internal/activity_phrase.h"
 #include "report/internal/phrase.h"
-#include "report/internal/scaled.h"
 #include "report/text/outage.h"
 #include "report/text/timeline.h"
 
 namespace csnake::report {
 namespace {
 
-// Two digits below 10, whole numbers from there on, and no ".0".
-std::string Figure(double value) {
-  std::string text = FormatRate(value);
-  if (text.ends_with(".0")) text.resize(text.size() - 2);
-  return text;
-}
+using model::Figure;
 
 std::string Parts(const model::Catalogue& catalogue, const model::Condition& condition, bool with_place) {
   std::vector<std::string> parts;
@@ -46,27 +40,12 @@ std::string With(const std::string& condition) { return condition.empty() ? "" :
 
 }  // namespace
 
-std::string FormatCost(double cost_ns) { return Scaled(cost_ns, {"ns", "µs", "ms", "s"}, Figure); }
-
 std::string WhereSlowed(const model::Condition& condition) {
   if (condition.slowed_in.empty()) return "";
   const bool of_server = !model::ProcessNameFromText(condition.slowed_in).server.empty();
   return " in " +
          Words(of_server ? ProcessPhrase({.program = condition.slowed_in}) : "process " + condition.slowed_in) +
          " alone";
-}
-
-std::string ScalesText(const std::map<std::string, int64_t>& scales) {
-  std::string text;
-  for (const auto& [name, value] : scales) text += fmt::format("{}{} = {}", text.empty() ? "" : " and ", name, value);
-  return text;
-}
-
-std::string FormatShare(double share) { return Figure(100 * share) + " %"; }
-
-std::string FormatAdded(const disturb::Stress& stress, double cost_ns) {
-  using enum disturb::Stress::Unit;
-  return FormatStress(stress, cost_ns) + (stress.unit == kTime ? " more" : stress.unit == kFactor ? " slower" : "");
 }
 
 std::string FormatLevel(const model::Vulnerability& vulnerability, double level) {

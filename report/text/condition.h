@@ -7,24 +7,19 @@
 #include <string_view>
 
 #include "model/code/site.h"
+#include "model/figures.h"
 #include "model/trials/condition.h"
 #include "model/trials/soak.h"
 
-namespace csnake::disturb {
-struct Stress;
-}
-
 namespace csnake::report {
 
-// "400 ns", "4 µs", "1.6 ms".
-std::string FormatCost(double cost_ns);
-// "17 %" of 0.17.
-std::string FormatShare(double share);
+using model::FormatAdded;
+using model::FormatCost;
+using model::FormatShare;
+using model::ScalesText;
+
 // A level of that vulnerability: "4,000" or "1.6 ms".
 std::string FormatLevel(const model::Vulnerability& vulnerability, double level);
-// "clients = 20 and rows = 80000", with the numbers as csnake.yml takes them.
-std::string ScalesText(const std::map<std::string, int64_t>& scales);
-
 // "Broker::Append 1.6 ms slower", "a rate of 4,000 and clocks 8 times faster"; empty for none.
 std::string NameOf(const model::Catalogue& catalogue, const model::Condition& condition);
 // "soak writers, replicas 3, with Broker::Append 1.6 ms slower".
@@ -43,8 +38,5 @@ std::string_view VerdictNameOf(const model::Confirmation& outage);
 int64_t OnSystemClocks(const model::SoakSetup& setup, int64_t duration_ns);
 model::Trigger OnSystemClocks(const model::SoakSetup& setup, model::Trigger trigger);
 model::Course OnSystemClocks(const model::SoakSetup& setup, model::Course course);
-
-// The level of a stress by itself: "4.1 MB/s", "20 ms more", "5 times slower".
-std::string FormatAdded(const disturb::Stress& stress, double cost_ns);
 
 }  // namespace csnake::report

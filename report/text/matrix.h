@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "model/trials/survival.h"
-#include "report/text/overrun.h"
+#include "report/text/verdict.h"
 
 namespace csnake::report {
 

@@ -8,7 +8,6 @@
 
 #include "model/runs/activity.h"
 #include "model/runs/process_name.h"
-#include "model/trials/held_test.h"
 #include "model/trials/log_lines.h"
 #include "report/internal/activity_phrase.h"
 #include "report/internal/outage_phrase.h"
@@ -19,6 +18,7 @@
 #include "report/text/log_text.h"
 #include "report/text/story.h"
 #include "report/text/timeline.h"
+#include "store/committed/scenario.h"
 
 namespace csnake::report {
 namespace {
@@ -64,17 +64,9 @@ std::string Timeline(const model::Catalogue& catalogue, const model::Confirmatio
 
 }  // namespace
 
-std::string NameOf(const model::SoakSetup& setup) {
-  if (const auto held = model::HeldTestOf(setup)) return setup.name + " " + held->test;
-  std::string text = "soak " + setup.name;
-  for (const auto& [name, value] : setup.settings) text += fmt::format(", {} {}", name, value);
-  return text;
-}
+std::string NameOf(const model::SoakSetup& setup) { return ToText(store::SoakKeyOf(setup)); }
 
-std::string ProcessOf(const model::Trigger& trigger) {
-  if (trigger.program.empty()) return "";
-  return fmt::format("{} of {}", trigger.instance, trigger.program.substr(trigger.program.rfind('/') + 1));
-}
+std::string ProcessOf(const model::Trigger& trigger) { return ToText(store::ProcessKeyOf(trigger)); }
 
 std::string ProcessPhrase(const model::Trigger& trigger) {
   const model::ProcessName name = model::ProcessNameFromText(trigger.program);

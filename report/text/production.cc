@@ -14,7 +14,6 @@
 #include "report/internal/activity_phrase.h"
 #include "report/internal/outage_phrase.h"
 #include "report/internal/phrase.h"
-#include "report/internal/scaled.h"
 #include "report/text/condition.h"
 #include "report/text/timeline.h"
 
@@ -34,7 +33,8 @@ std::string About(double value) {
 // In these, `stress` is null for code.
 std::string Amount(const Stress* stress, double iterations) {
   if (stress == nullptr) return About(iterations) + " iterations";
-  if (stress->unit == kSpeed) return Scaled(iterations * model::kActivityBytes, {"B", "kB", "MB", "GB", "TB"}, About);
+  if (stress->unit == kSpeed)
+    return model::Scaled(iterations * model::kActivityBytes, {"B", "kB", "MB", "GB", "TB"}, About);
   if (stress->unit == kFactor) return FormatCost(iterations * model::kProcessorTickNs) + " of work";
   return fmt::format("{} {}", About(iterations), stress->words.plural);
 }

@@ -14,7 +14,6 @@
 #include "model/findings/cycle.h"
 #include "report/text/account.h"
 #include "report/text/judged.h"
-#include "report/text/overrun.h"
 #include "report/text/verdict.h"
 
 namespace csnake::report {
@@ -30,7 +29,7 @@ struct Subject {
   std::map<std::string, std::string> sources = {};
   // Cluster::id of the one finding to tell, whatever its verdict; empty: all.
   std::string only = {};
-  std::optional<Verdict> verdict = {};     // On the whole build. Absent: no gate has looked.
+  std::optional<GateResult> verdict = {};  // On the whole build. Absent: no gate has looked.
   std::string folder = {};                 // project.root as seen from the top of its repository; empty: it is the top.
   std::string config_file = "csnake.yml";  // Relative to project.root.
   bool of_search = false;                  // No gate has asked for it.

@@ -12,7 +12,7 @@
 
 #include "model/code/site.h"
 #include "model/trials/survival.h"
-#include "report/text/overrun.h"
+#include "report/text/verdict.h"
 
 namespace csnake::report {
 

@@ -48,23 +48,6 @@ std::string DrawRate(const model::Course& course, const model::RateLine& rate, G
 
 }  // namespace
 
-std::string FormatRate(double per_second) {
-  if (per_second >= 1000) {
-    const auto rounded = static_cast<int64_t>(std::llround(per_second));
-    return rounded >= 1'000'000 ? fmt::format("{:.1f}M", per_second / 1e6)
-                                : fmt::format("{},{:03}", rounded / 1000, rounded % 1000);
-  }
-  if (per_second > 0 && per_second < 0.1) return fmt::format("{:.1g}", per_second);
-  return per_second >= 10 || per_second == 0 ? fmt::format("{:.0f}", per_second) : fmt::format("{:.1f}", per_second);
-}
-
-std::string FormatSpan(int64_t duration_ns) {
-  const double ms = static_cast<double>(duration_ns) / 1e6;
-  if (ms < 999.5) return fmt::format("{:.0f} ms", ms);
-  if (ms < 10'000) return fmt::format("{:.1f} s", ms / 1000);
-  return ms < 120'000 ? fmt::format("{:.0f} s", ms / 1000) : fmt::format("{:.0f} min", ms / 60'000);
-}
-
 Rise RiseOf(const model::Course& course, const model::RateLine& rate) {
   const std::span<const double> values(rate.per_second);
   const size_t begin = std::min(values.size(), static_cast<size_t>(course.trigger_begin));

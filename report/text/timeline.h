@@ -11,14 +11,13 @@
 #include <functional>
 #include <string>
 
+#include "model/figures.h"
 #include "model/trials/soak.h"
 
 namespace csnake::report {
 
-// A number for people: "0", "0.4", "48", "1,200".
-std::string FormatRate(double per_second);
-// "45 ms", "2.5 s", "2 min".
-std::string FormatSpan(int64_t duration_ns);
+using model::FormatRate;
+using model::FormatSpan;
 
 // The mean of a rate before the trigger, and in the last third of the watch.
 struct Rise {

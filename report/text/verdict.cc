@@ -35,12 +35,8 @@ std::string_view ToName(Ending ending) {
   return "inconclusive";
 }
 
-Verdict Inconclusive(std::string_view why) {
+GateResult Inconclusive(std::string_view why) {
   return {.sentence = "INCONCLUSIVE: " + OneLine(why), .gaps = {std::string(why)}};
-}
-
-std::string Counted(size_t count, std::string_view noun) {
-  return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
 }
 
 static bool IsOfSoaksAlone(const model::Basis& basis) {
@@ -96,7 +92,7 @@ std::vector<std::string> Limits(const model::Basis& basis) {
   return lines;
 }
 
-std::vector<Section> SectionsOf(const Verdict& verdict) {
+std::vector<Section> SectionsOf(const GateResult& verdict) {
   std::vector<Section> sections = {{"Bounds and guards that fail the build", {}},
                                    {"Not checked", verdict.gaps},
                                    {"Stayed down, and no finding explains it", {}}};

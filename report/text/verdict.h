@@ -1,59 +1,31 @@
 // report/text/verdict.h — the verdict on a whole build, and what it rests on, for reports and logs.
 //
-//   gate/ => Verdict => Subject::verdict => every format (formats.h)
+//   judgement.h => GateResult => Subject::verdict => every format (formats.h)
 //
 // All texts here are plain: no character in them is markup. Pure.
 #pragma once
 
-#include <cstdint>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "model/findings/basis.h"
+#include "gate/rules/result.h"
+#include "model/figures.h"
 
 namespace csnake::report {
 
-enum class Ending : uint8_t { kPass, kFail, kInconclusive };
+using gate::Ending;
+using gate::GateResult;
+using gate::Overrun;
+using gate::Overruns;
+using StayedDown = GateResult::StayedDown;
+using gate::Violation;
+using model::Counted;
+
 std::string_view ToName(Ending ending);  // "pass", "fail", "inconclusive".
 
-// A trigger after which a system stayed down, and which no finding explains.
-struct StayedDown {
-  std::string soak = {};
-  std::string trigger = {};
-  std::string process = {};
-  int64_t stayed_ms = 0;
-  std::string words = {};   // "soak writers stayed down after 600 ms of ...".
-  std::string damage = {};  // Its id; empty: fresh systems have not decided what it is.
-  bool fails = false;       // It fails the build.
-  bool is_new = false;      // It is damage that neither the baseline file nor a decision covers.
-};
-
-// A demand of the project that the build does not meet. It fails the build.
-struct Violation {
-  std::string kind = {};     // "guard", or the key of a bound: "unavailable", "back".
-  std::string subject = {};  // The guard's finding, or "soak raft, event pause a".
-  std::string words = {};
-  // Of a bound: so many trials of so many exceeded it, and the worst took `measured_ms` or more.
-  int with = 0, with_of = 0;
-  int64_t bound_ms = 0, measured_ms = 0;
-
-  std::string Name() const { return kind + ": " + subject; }  // The same in every build.
-};
-
-struct Verdict {
-  Ending ending = Ending::kInconclusive;
-  std::string sentence = {};  // "PASSED: ...", on one line.
-  // What had to be checked and was not. An inconclusive verdict has at least one; a build that fails may have some.
-  std::vector<std::string> gaps = {};
-  std::vector<StayedDown> stayed_down = {};
-  std::optional<model::Basis> basis = {};  // Absent: no campaign was judged.
-  std::vector<Violation> violations = {};
-};
-
 // Of a gate that ended before it could judge.
-Verdict Inconclusive(std::string_view why);
+GateResult Inconclusive(std::string_view why);
 
 // "2 tests, 14 faults injected in 120 runs, 10 soak trials".
 std::string Totals(const model::Basis& basis);
@@ -69,9 +41,6 @@ struct Section {
   std::string title;
   std::vector<std::string> lines;
 };
-std::vector<Section> SectionsOf(const Verdict& verdict);
-
-// "1 trial", "2 trials".
-std::string Counted(size_t count, std::string_view noun);
+std::vector<Section> SectionsOf(const GateResult& verdict);
 
 }  // namespace csnake::report

@@ -7,11 +7,11 @@
 #include "config/input/limits.h"
 #include "config/input/read.h"
 #include "config/input/text.h"
-#include "gate/baseline.h"
-#include "gate/guard.h"
-#include "gate/triage.h"
 #include "instrument/driver/inclusions.h"
 #include "require.h"
+#include "store/committed/baseline.h"
+#include "store/committed/guard.h"
+#include "store/committed/triage.h"
 #include "targets.h"
 
 namespace csnake::fuzz {
@@ -29,16 +29,16 @@ void CheckTree(const input::Node& node, size_t depth) {
 }
 
 void EditTriage(const std::string& text) {
-  const auto before = gate::DecisionsFromText(text, "file");
+  const auto before = store::DecisionsFromText(text, "file");
   if (!before) return;
-  const gate::Decision decision{.id = "c-7", .reason = "later"};
-  if (const auto set = gate::SetDecision(text, decision, "file")) {
-    const auto after = gate::DecisionsFromText(*set, "file");
+  const store::Decision decision{.id = "c-7", .reason = "later"};
+  if (const auto set = store::SetDecision(text, decision, "file")) {
+    const auto after = store::DecisionsFromText(*set, "file");
     Require(after && std::ranges::count(*after, decision) == 1, "a decision that was set is not read");
   }
   if (before->empty()) return;
-  if (const auto removed = gate::RemoveDecision(text, before->front().id, "file")) {
-    const auto after = gate::DecisionsFromText(*removed, "file");
+  if (const auto removed = store::RemoveDecision(text, before->front().id, "file")) {
+    const auto after = store::DecisionsFromText(*removed, "file");
     Require(after && after->size() + 1 == before->size(), "a removal takes more or less than one decision");
   }
 }
@@ -58,10 +58,10 @@ void Input(std::string_view bytes) {
 void GateFiles(std::string_view bytes) {
   const std::string text(bytes);
   for (const std::string& one : {text, R"({"schema": 1, "findings": [{"id": "c-1", "verdict": "plausible")" + text})
-    if (const auto baseline = gate::BaselineFromText(one, "file"))
-      Require(gate::BaselineFromText(gate::ToText(*baseline), "file").has_value(), "a written baseline is not read");
+    if (const auto baseline = store::BaselineFromText(one, "file"))
+      Require(store::BaselineFromText(store::ToText(*baseline), "file").has_value(), "a written baseline is not read");
   for (const std::string& one : {text, "version: 1\nfinding: a\nstory: b\nsoak: c\nlength_ms: 5\nevent: " + text})
-    if (const auto guard = gate::GuardFromText(one, "file"))
+    if (const auto guard = store::GuardFromText(one, "file"))
       Require(guard->place.has_value() == guard->trigger.event.empty(), "a guard has no trigger, or two");
   for (const char* head :
        {"", "version: 1\nfindings:", "version: 1\nfindings:\n- {id: c-1, state: expected, reason: r"})

@@ -11,12 +11,13 @@
 
 #include "campaign/analysis.h"
 #include "config/config.h"
-#include "gate/guard.h"
-#include "gate/update.h"
-#include "gate/verdict.h"
+#include "gate/match/update.h"
+#include "gate/rules/guard.h"
+#include "gate/rules/verdict.h"
 #include "runner/tests/test_network.h"
 #include "store/campaign/unexplained.h"
 #include "tests/support/scratch.h"
+#include "tests/unit/gate/names.h"
 
 namespace csnake::gate {
 namespace {
@@ -73,7 +74,6 @@ class MatchingTest : public testing::Test {
   // The stored outage as knock-outs tell it: under another id, and with its line to repair.
   model::Confirmation& Explain() {
     model::Confirmation& outage = analysis_.findings.confirmations.at(0);
-    outage.earlier = false;
     outage.explanation = model::Explanation::kCascade;
     outage.prevented_by = {{.fault = outage.persists.at(0), .keeps_firing = true}};
     analysis_.findings.clusters.at(0).id = kExplained;
@@ -160,7 +160,7 @@ TEST_F(MatchingTest, BystandersAndFaultPointsThatAreGoneDoNotHideTheOutage) {
     if (site.file == "src/relay.cc" && site.excluded.empty() && keeps.size() < kKeeps)
       keeps.push_back(PlaceOf(analysis_.catalogue, id));
   ASSERT_GT(keeps.size(), 4U);
-  baseline.stories[0].margin->trigger = "event restart";
+  baseline.stories[0].margin->trigger = {"restart"};
   const Finding finding = About(JudgeWith({.baseline = baseline}), kExplained);
   EXPECT_EQ(finding.status, Status::kKnown);
   EXPECT_TRUE(finding.note.contains("a fault point that is gone: " + ToText(gone))) << finding.note;

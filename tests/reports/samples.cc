@@ -308,7 +308,7 @@ Sample Hostile() {
 
 Sample Unchecked() {
   const std::string name = "` <img src=x onerror=alert(1)> [l](http://l.invalid) {0}\n::error::x";
-  Verdict verdict = Inconclusive("soak " + name + " did not run: port in use");
+  GateResult verdict = Inconclusive("soak " + name + " did not run: port in use");
   verdict.stayed_down = {
       {.soak = "soak readers", .trigger = "event restart", .words = "soak readers stayed down after event restart"},
       {.words = name, .damage = "d-0123456789ab", .is_new = true}};

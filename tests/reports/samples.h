@@ -16,7 +16,7 @@ struct Sample {
   model::Findings findings = {};
   std::map<std::string, Judged> judged = {};
   std::map<std::string, std::string> sources = {};
-  std::optional<Verdict> verdict = {};
+  std::optional<GateResult> verdict = {};
 
   Subject subject() const {
     return {.catalogue = catalogue,

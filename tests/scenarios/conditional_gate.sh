@@ -33,7 +33,7 @@ expect 0 "is not back" csnake guard --run "$guard"
 expect 0 "1 fixed" csnake gate --budget 10m
 
 # An outage as configured that took a far shorter stall than any of the sweep: only a gate with a budget can call it fixed.
-sed -i 's/"conditional"/"confirmed"/; s/"condition":{.*"margin"/"margin"/; s/"stayed_ms":[0-9]*/"stayed_ms":20/' csnake-baseline.json
+sed -i 's/"conditional"/"confirmed"/; s/"condition":{.*"scenario"/"scenario"/; /"scenario"/s/"length_ms":[0-9]*/"length_ms":20/' csnake-baseline.json
 expect 3 "repeated only in simulated time" csnake gate
 expect 0 "1 fixed" csnake gate --budget 10m
 expect 0 "1 fixed" csnake diff csnake-baseline.json .

@@ -20,7 +20,7 @@
 #include "model/findings/cycle.h"
 #include "model/status.h"
 #include "model/trials/soak.h"
-#include "report/text/overrun.h"
+#include "report/text/verdict.h"
 #include "store/campaign/campaign.h"
 #include "store/campaign/usual.h"
 

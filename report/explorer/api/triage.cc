@@ -18,10 +18,10 @@ size_t CharactersIn(const std::string& text) {
   return static_cast<size_t>(std::ranges::count_if(text, [](unsigned char byte) { return (byte & 0xc0) != 0x80; }));
 }
 
-std::string RevisionOf(const gate::Decision& decision) {
+std::string RevisionOf(const store::Decision& decision) {
   uint64_t revision = model::kHashSeed;
   for (const std::string& part :
-       {std::string(gate::ToName(decision.state)), decision.reason, decision.owner, decision.expires})
+       {std::string(store::ToName(decision.state)), decision.reason, decision.owner, decision.expires})
     revision = model::HashMix(model::Hash(part, revision), part.size());
   return model::ToHex(revision);
 }
@@ -42,19 +42,19 @@ std::string Complaint(const Value& change) {
   if (CharactersIn(change.value("reason", "")) > kReason || CharactersIn(change.value("owner", "")) > kOwner)
     return "reason or owner is too long";
   const std::string state = change.value("state", "");
-  return state == "open" || gate::StateFromName(state) ? "" : "`state` is open, false-positive, expected or accepted";
+  return state == "open" || store::StateFromName(state) ? "" : "`state` is open, false-positive, expected or accepted";
 }
 
-std::vector<gate::Change> ChangesOf(const Value& changes, const Decisions& before) {
-  std::vector<gate::Change> all;
+std::vector<store::Change> ChangesOf(const Value& changes, const Decisions& before) {
+  std::vector<store::Change> all;
   for (const Value& change : changes) {
     const std::string id = change["id"];
-    if (const auto state = gate::StateFromName(change["state"].get<std::string>()))
-      all.push_back({id, gate::Decision{.id = id,
-                                        .state = *state,
-                                        .reason = change.value("reason", ""),
-                                        .owner = change.value("owner", ""),
-                                        .expires = change.value("expires", "")}});
+    if (const auto state = store::StateFromName(change["state"].get<std::string>()))
+      all.push_back({id, store::Decision{.id = id,
+                                         .state = *state,
+                                         .reason = change.value("reason", ""),
+                                         .owner = change.value("owner", ""),
+                                         .expires = change.value("expires", "")}});
     else if (before.contains(id))
       all.push_back({id, std::nullopt});
   }
@@ -72,35 +72,35 @@ Response Answer(int status, const Value& changes, const Decisions& decisions, co
 
 }  // namespace
 
-Value TriageFile::ToValue(const gate::Decision& decision) const {
+Value TriageFile::ToValue(const store::Decision& decision) const {
   Value json = {
-      {"state", gate::ToName(decision.state)}, {"reason", decision.reason}, {"revision", RevisionOf(decision)}};
+      {"state", store::ToName(decision.state)}, {"reason", decision.reason}, {"revision", RevisionOf(decision)}};
   if (!decision.owner.empty()) json["owner"] = decision.owner;
   if (!decision.expires.empty()) json["expires"] = decision.expires;
-  if (gate::IsExpired(decision, options_.today())) json["expired"] = true;
+  if (store::IsExpired(decision, options_.today())) json["expired"] = true;
   return json;
 }
 
 Result<Decisions> TriageFile::Read() const {
   const auto text = options_.read(options_.path);
   if (!text) return std::unexpected(text.error());
-  const auto read = gate::DecisionsFromText(*text, options_.name);
+  const auto read = store::DecisionsFromText(*text, options_.name);
   if (!read) return std::unexpected(read.error());
   Decisions decisions;
-  for (const gate::Decision& decision : *read) decisions.emplace(decision.id, ToValue(decision));
+  for (const store::Decision& decision : *read) decisions.emplace(decision.id, ToValue(decision));
   return decisions;
 }
 
 Histories TriageFile::ReadHistory() const {
   Histories histories;
   for (const TriageChange& change : options_.changes ? options_.changes() : std::vector<TriageChange>()) {
-    const auto before = gate::DecisionsFromText(change.before, options_.name);
-    const auto after = gate::DecisionsFromText(change.after, options_.name);
+    const auto before = store::DecisionsFromText(change.before, options_.name);
+    const auto after = store::DecisionsFromText(change.after, options_.name);
     if (!before || !after) continue;
     Decisions now;  // What the commit made of those that it changed.
-    for (const gate::Decision& decision : *before) now.emplace(decision.id, Open());
-    for (const gate::Decision& decision : *after) now.insert_or_assign(decision.id, ToValue(decision));
-    for (const gate::Decision& decision : *before)
+    for (const store::Decision& decision : *before) now.emplace(decision.id, Open());
+    for (const store::Decision& decision : *after) now.insert_or_assign(decision.id, ToValue(decision));
+    for (const store::Decision& decision : *before)
       if (now[decision.id] == ToValue(decision)) now.erase(decision.id);
     for (auto& [id, decision] : now) {
       decision.erase("revision"), decision.erase("expired");

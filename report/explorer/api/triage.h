@@ -1,6 +1,6 @@
 // report/explorer/api/triage.h — decisions of people about findings, in the project's committed file.
 //
-//   csnake-triage.yml <=> gate/triage.h <=> Read(), Change() <=> the page
+//   csnake-triage.yml <=> store/committed/triage.h <=> Read(), Change() <=> the page
 //
 // Two browsers and an editor may change the file at once. A change names the revision of the decision that its user
 // saw, and nothing is written when one of them is another now: no decision is lost without a word.
@@ -14,9 +14,9 @@
 #include <string_view>
 #include <vector>
 
-#include "gate/triage.h"
 #include "report/explorer/api/request.h"
 #include "report/explorer/api/values.h"
+#include "store/committed/triage.h"
 
 namespace csnake::explorer {
 
@@ -40,7 +40,7 @@ struct TriageOptions {
   std::string folder = {};  // The project's, which is locked during a change.
   std::function<model::Result<std::string>(const std::string& path)> read = {};
   // As `csnake triage` does: all of them, or none.
-  std::function<model::Result<void>(std::span<const gate::Change> changes)> write = {};
+  std::function<model::Result<void>(std::span<const store::Change> changes)> write = {};
   std::function<std::vector<TriageChange>()> changes = {};  // Of version control, newest first; absent: there is none.
   std::function<std::string()> today = {};                  // "2027-01-31".
 };
@@ -58,7 +58,7 @@ class TriageFile {
 
  private:
   Response ChangeLocked(const Value& changes);
-  Value ToValue(const gate::Decision& decision) const;
+  Value ToValue(const store::Decision& decision) const;
 
   const TriageOptions options_;
 };

@@ -1,5 +1,4 @@
 // From stored trials to the verdict: the default gate, and equal members.
-#include "cli/kinds.h"
 
 #include <gtest/gtest.h>
 
@@ -8,17 +7,19 @@
 
 #include "campaign/gating/anew.h"
 #include "campaign/gating/basis.h"
+#include "campaign/gating/known.h"
+#include "campaign/gating/project.h"
 #include "campaign/setup/init/project_scan.h"
-#include "cli/committed.h"
-#include "cli/known.h"
+#include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
-#include "gate/bounds.h"
-#include "gate/gaps.h"
-#include "gate/times.h"
-#include "gate/update.h"
+#include "gate/match/update.h"
+#include "gate/rules/bounds.h"
+#include "gate/rules/gaps.h"
+#include "gate/rules/times.h"
 #include "model/runs/activity.h"
 #include "model/trials/cause.h"
 #include "report/formats/json_parts.h"
+#include "report/text/judgement.h"
 #include "report/text/matrix.h"
 #include "report/text/trials.h"
 #include "runner/tests/project.h"
@@ -108,14 +109,14 @@ class Cluster : public testing::Test {
     EXPECT_TRUE(store::WriteSweeps({&sweep, 1}, *campaign_));
     for (const config::SoakEvent& event : soak().events) EXPECT_TRUE(campaign_->WriteTrial(Made(event.name)));
     for (const Trial& trial : trials) EXPECT_TRUE(campaign_->WriteTrial(trial));
-    now_ = ReadNow(*campaign_, config_).value();
+    now_ = campaign::ReadNow(*campaign_, config_, report::kWording).value();
   }
 
   Ending Gate(const Trials& trials) {
     Store(trials);
-    EXPECT_TRUE(WriteText(BaselinePath(config_), gate::ToText(baseline_)));
-    const gate::Known known = ReadKnown(config_).value();
-    const auto scenarios = gate::ScenariosOf(ReadCommitted(config_, known.baseline).value(), Code());
+    EXPECT_TRUE(WriteFile(campaign::BaselinePath(config_), ToText(baseline_)));
+    const gate::Known known = campaign::ReadKnown(config_).value();
+    const auto scenarios = gate::ScenariosOf(campaign::ReadCommitted(config_, known.baseline).value(), Code());
     gate::AddBasis(Code(), campaign::ReadBasis(config_, *campaign_, scenarios.possible).value(), now_.tried);
     const gate::Rules rules{.fail_on = config_.gate.fail_on};
     judgement_ = gate::Judge(known, now_.stories, now_.tried, rules);
@@ -142,7 +143,7 @@ class Cluster : public testing::Test {
   config::Config config_;
   std::unique_ptr<store::Campaign> campaign_;
   model::Obstacles obstacles_;
-  Now now_;
+  campaign::Now now_;
   gate::Baseline baseline_;
   gate::Judgement judgement_;
 };
@@ -169,10 +170,10 @@ TEST_F(DefaultGate, CannotPassWithAnUndecidedOutageAndRequiresItsTriggerNextTime
 TEST_F(DefaultGate, SaysThatAnOutageMayBeOldIfTheBaselineNeverTriedItsTrigger) {
   WriteBaselineOf({});
   EXPECT_EQ(Gate(Confirmed(Stayed("reset m1"))), Ending::kFail);
-  EXPECT_TRUE(Sentence(judgement_, "").contains("it may be old"));
+  EXPECT_TRUE(report::Sentence(judgement_, "").contains("it may be old"));
   WriteBaselineOf({Made("reset m1")});
   EXPECT_EQ(Gate(Confirmed(Stayed("reset m1"))), Ending::kFail);
-  EXPECT_FALSE(Sentence(judgement_, "").contains("it may be old"));
+  EXPECT_FALSE(report::Sentence(judgement_, "").contains("it may be old"));
 }
 
 TEST_F(DefaultGate, DoesNotBlameABuildForAnOutageThatTheBaselineLeftUnconfirmed) {
@@ -232,7 +233,7 @@ TEST(Gate, ThatCouldNotHaveFailedDoesNotPass) {
 
 TEST_F(Cluster, AGuardMayNameASearchedEventAndItsControlsKnowIt) {
   Store({});
-  gate::Committed committed = ReadCommitted(config_, {}).value();
+  gate::Committed committed = campaign::ReadCommitted(config_, {}).value();
   committed.guards = {{.id = "c-1", .setup = {"raft", {}}, .trigger = {.event = "reset m2"}}};
   const model::TrialPlan wanted = gate::ScenariosOf(committed, {}).possible.at(0).plan;
   const auto asked = soak::Ask(wanted.setup, wanted.trigger, soak::GuardRule(), [](const model::TrialPlan& plan) {
@@ -251,20 +252,20 @@ TEST_F(Cluster, OnlyAnAutomaticEventMayLackAnEffect) {
   EXPECT_EQ(Gate({idle}), Ending::kPass);
   gate::CheckBound({.setup = idle.setup, .event = "restart m1", .most_ns = 1}, {&idle, 1}, {}, judgement_);
   EXPECT_TRUE(judgement_.gaps.empty());
-  EXPECT_TRUE(ToText(judgement_).contains("event restart m1 was not tried: it had no effect"));
+  EXPECT_TRUE(report::ToText(judgement_).contains("event restart m1 was not tried: it had no effect"));
   soak().events.front().automatic = false;
   EXPECT_EQ(Gate({idle}), Ending::kInconclusive);
-  EXPECT_TRUE(Sentence(judgement_, "").contains("event restart m1 was not made: it had no effect"));
+  EXPECT_TRUE(report::Sentence(judgement_, "").contains("event restart m1 was not made: it had no effect"));
 }
 
 TEST_F(Cluster, ANamedStressThatTheKernelRefusesIsAGap) {
   const model::Basis refused{.soaks = {{.setup = {"raft", {}}, .obstacles = {.no_relay = "no seccomp"}}}};
   soak().conditions = {"cost", "delay"};
-  EXPECT_TRUE(StressGaps(config_, refused).empty());
+  EXPECT_TRUE(campaign::StressGaps(config_, refused).empty());
   soak().names_conditions = true;
-  ASSERT_EQ(StressGaps(config_, refused).size(), 1U);
-  EXPECT_TRUE(StressGaps(config_, refused).at(0).ends_with("no seccomp"));
-  EXPECT_TRUE(StressGaps(config_, {.soaks = {{.setup = {"raft", {}}}}}).empty());
+  ASSERT_EQ(campaign::StressGaps(config_, refused).size(), 1U);
+  EXPECT_TRUE(campaign::StressGaps(config_, refused).at(0).ends_with("no seccomp"));
+  EXPECT_TRUE(campaign::StressGaps(config_, {.soaks = {{.setup = {"raft", {}}}}}).empty());
 }
 
 TEST_F(Cluster, EveryStressThatWasTriedCountsForNewConditional) {
@@ -295,8 +296,8 @@ TEST_F(Cluster, AFixedLengthIsRepeatedAsItIs) {
   Trial trial = Stayed("restart m1");
   trial.trigger.length_ns = soak().events.front().length_ns = 1'000'000;
   Accept(Confirmed(trial));
-  EXPECT_EQ(TriggerToRepeat(config_, now_.analysis.findings.confirmations.at(0)), trial.trigger);
-  EXPECT_EQ(gate::ScenariosOf(ReadCommitted(config_, baseline_).value(), {}).possible.at(0).plan.trigger,
+  EXPECT_EQ(campaign::TriggerToRepeat(config_, now_.analysis.findings.confirmations.at(0)), trial.trigger);
+  EXPECT_EQ(gate::ScenariosOf(campaign::ReadCommitted(config_, baseline_).value(), {}).possible.at(0).plan.trigger,
             trial.trigger);
 }
 
@@ -352,7 +353,6 @@ TEST(Guard, EndsWhenSystemsStayDownAfterOneSlowRecovery) {
 
 TEST(Init, LeavesTheGateItsDefaults) {
   setup::Scan scan;
-  scan.soak.servers = {{"db", {"db"}}};
   for (const char* key : {"auto_events", "conditions", "gate:"})
     EXPECT_FALSE(setup::Compose(scan).contains(key)) << key;
 }

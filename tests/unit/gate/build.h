@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "gate/compare.h"
+#include "gate/match/compare.h"
 #include "model/ids.h"
 
 namespace csnake::gate {
@@ -26,11 +26,11 @@ inline Story Plausible(const std::vector<Place>& loops) {
 }
 
 inline Story Confirmed(const std::vector<Place>& loops, const std::vector<Place>& keeps,
-                       const std::string& soak = "soak writers") {
+                       const std::string& soak = "writers") {
   Story story = Plausible(loops);
   story.verdict = model::Verdict::kConfirmed;
   story.keeps = keeps;
-  story.margin = Margin{.soak = soak, .trigger = ToText(loops.front()), .survived_ms = 300, .stayed_ms = 600};
+  story.margin = Margin{.soak = {soak}, .trigger = {.place = loops.front()}, .survived_ms = 300, .stayed_ms = 600};
   return story;
 }
 
@@ -58,7 +58,7 @@ inline std::vector<Story> SomeStories(std::mt19937& random) {
           Loop("F" + std::to_string(i) + "x" + std::to_string(k), "for (" + std::to_string(10 * i + k) + ") {"));
     for (size_t k = 1 + below(20); k > 0; --k)
       keeps.push_back(Loop("E" + std::to_string(i) + "x" + std::to_string(k), "return -1;"));
-    stories.push_back(below(2) == 0 ? Plausible(loops) : Confirmed(loops, keeps, "soak " + std::to_string(below(2))));
+    stories.push_back(below(2) == 0 ? Plausible(loops) : Confirmed(loops, keeps, "s" + std::to_string(below(2))));
   }
   return stories;
 }

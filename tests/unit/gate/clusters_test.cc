@@ -5,14 +5,15 @@
 #include <string>
 #include <vector>
 
-#include "gate/bounds.h"
-#include "gate/damage.h"
-#include "gate/update.h"
+#include "gate/match/damage.h"
+#include "gate/match/update.h"
+#include "gate/rules/bounds.h"
 #include "model/runs/activity.h"
 #include "model/trials/cause.h"
 #include "report/formats/drawing.h"
 #include "report/formats/formats.h"
 #include "report/text/trials.h"
+#include "tests/unit/gate/names.h"
 
 namespace csnake::gate {
 namespace {
@@ -63,7 +64,7 @@ model::Findings FindingsWith(const Outages& outages) {
 
 std::vector<Story> Stories(const Outages& outages) {
   std::vector<Story> stories = StoriesOf(Code(), FindingsWith(outages));
-  RelateToDamage({}, {{"soak raft", "event kill"}}, stories);
+  RelateToDamage({}, {{SoakKey{"raft"}, TriggerKey{"kill"}}}, stories);
   return stories;
 }
 
@@ -72,11 +73,14 @@ Known Accepted(const std::vector<Story>& stories) {
           .decisions = {{.id = stories.at(0).id, .reason = "until 2.4"}}};
 }
 
-// As an earlier release wrote it.
+// As a file of schema 1 without `crash` has it.
 std::vector<Story> Damaged(const std::string& event, const std::string& why) {
-  model::Findings findings;
-  findings.damage.push_back({.setup = {"raft", {}}, .trigger = {.event = event}, .why = why});
-  return StoriesOf(Code(), findings);
+  const nlohmann::json entry = {
+      {"id", DamageIdOf({"raft"}, {event})},
+      {"verdict", "damage"},
+      {"story", why},
+      {"margin", {{"soak", "soak raft"}, {"trigger", "event " + event}, {"survived_ms", 0}, {"stayed_ms", 0}}}};
+  return BaselineFromText(R"({"schema": 1, "findings": [)" + entry.dump() + "]}", "baseline").value().stories;
 }
 
 Trial Made(const std::string& event, Outcome outcome = Outcome::kRecovered) {
@@ -156,6 +160,9 @@ TEST(Collapse, IsNotCoveredByACrash) {
   EXPECT_TRUE(Fails(Accepted(Damaged("restart", why)), {Collapse("restart")}));
   std::vector<Story> killed = Damaged("kill", why);
   EXPECT_FALSE(Fails(Accepted(killed), {Storm("kill")})) << "earlier releases said so of every kill";
+  model::Findings findings;
+  findings.damage = {{.setup = {"raft", {}}, .trigger = {.event = "kill"}, .why = why}};
+  killed = StoriesOf(Code(), findings);
   RelateToDamage(std::vector{StoryOf(Code(), Made("kill", Outcome::kDown))}, {}, killed);
   EXPECT_TRUE(Fails(Accepted(killed), {Storm("kill")}));
 }
@@ -222,8 +229,7 @@ TEST(Bounds, TheMatrixLearnsEachLengthThatExceededOne) {
   std::vector trials = {Paused(96, 100), Paused(50, 100), Paused(5, 100)};
   trials[1].trigger.length_ns = 60 * kSecond;
   trials[2].trigger.length_ns = 6 * kSecond;
-  const report::Overruns overruns =
-      OverrunsOf({{"raft", {}}, "pause", Bound::Kind::kUnavailable, 45 * kSecond}, trials);
+  const Overruns overruns = OverrunsOf({{"raft", {}}, "pause", Bound::Kind::kUnavailable, 45 * kSecond}, trials);
   ASSERT_EQ(overruns.size(), 2);
   EXPECT_EQ(overruns[0].length_ns, 60 * kSecond);
   EXPECT_EQ(overruns[1].length_ns, 96 * kSecond);

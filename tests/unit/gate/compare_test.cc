@@ -1,14 +1,15 @@
 // New, known, fixed, not checked: what changes of the code, and what chance, may do to that.
-#include "gate/compare.h"
+#include "gate/match/compare.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <functional>
 
-#include "gate/baseline.h"
-#include "gate/update.h"
+#include "gate/match/update.h"
+#include "store/committed/baseline.h"
 #include "tests/unit/gate/build.h"
+#include "tests/unit/gate/names.h"
 
 namespace csnake::gate {
 namespace {
@@ -78,8 +79,8 @@ TEST(Compare, TheCommittedFormSaysTheSame) {
 TEST(Compare, ASecondCascadeIsNewEvenWhereRequestsFailInTheSameWay) {
   const std::vector<Place> timeouts = {Loop("Call", "return kTimeout;"), Loop("Send", "return kLost;"),
                                        Loop("Get", "return kNone;")};
-  const Story known = Confirmed({Loop("Resend")}, timeouts, "soak writers");
-  const Story other = Confirmed({Loop("Rebalance", "for (auto& r : regions)")}, timeouts, "soak restarts");
+  const Story known = Confirmed({Loop("Resend")}, timeouts, "writers");
+  const Story other = Confirmed({Loop("Rebalance", "for (auto& r : regions)")}, timeouts, "restarts");
   EXPECT_EQ(After({known}, {known, other}), (std::vector{Status::kKnown, Status::kNew}));
 }
 
@@ -136,7 +137,7 @@ TEST(Compare, AnOutageThatStayedDownAgainIsNotFixedWithoutConfirmation) {
   const auto compared = Compare(std::vector{outage}, std::vector<Story>{}, tried);
   EXPECT_EQ(StatusesOf(compared), std::vector{Status::kNotChecked});
   EXPECT_NE(compared.front().why.find("stayed down again"), std::string::npos) << compared.front().why;
-  tried.stayed.front().margin->trigger = "event restart";  // Another trigger, the same errors.
+  tried.stayed.front().margin->trigger = {"restart"};  // Another trigger, the same errors.
   EXPECT_EQ(StatusesOf(Compare(std::vector{outage}, std::vector<Story>{}, tried)), std::vector{Status::kNotChecked});
   tried.stayed.front().keeps = {Loop("Other")};
   EXPECT_EQ(StatusesOf(Compare(std::vector{outage}, std::vector<Story>{}, tried)), std::vector{Status::kFixed});
@@ -145,7 +146,7 @@ TEST(Compare, AnOutageThatStayedDownAgainIsNotFixedWithoutConfirmation) {
 TEST(Compare, ATriggerInAnotherProcessSaysNothing) {
   Story outage = Confirmed({Loop("Resend")}, {Loop("Call", "return kTimeout;")});
   const Tried tried = AllTried({outage});
-  outage.margin->process = "2 of server";
+  outage.margin->process = {"server", 2};
   EXPECT_EQ(StatusesOf(Compare(std::vector{outage}, std::vector<Story>{}, tried)), std::vector{Status::kNotChecked});
 }
 
@@ -177,8 +178,8 @@ TEST(Baseline, AfterAnUpdateEverythingIsKnown) {
 }
 
 TEST(Baseline, OneOutageUnderTwoLoadsStandsThereOnce) {
-  const Story best = Confirmed({Loop("Resend")}, {Loop("E")}, "soak a"),
-              other = Confirmed({Loop("Resend")}, {Loop("E")}, "soak b");
+  const Story best = Confirmed({Loop("Resend")}, {Loop("E")}, "a"),
+              other = Confirmed({Loop("Resend")}, {Loop("E")}, "b");
   EXPECT_EQ(Update({}, std::vector{best, other}, AllTried({best, other})).stories, std::vector{best});
 }
 

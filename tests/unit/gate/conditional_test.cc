@@ -1,4 +1,4 @@
-// Outages that need a cost, a higher rate or faster clocks: when they are new, when fixed, and what they cannot change.
+// Outages that need a cost, a higher rate or a larger scale: when they are new, when fixed, and what they cannot change.
 #include <gtest/gtest.h>
 
 #include <cstdint>
@@ -7,12 +7,13 @@
 #include <utility>
 #include <vector>
 
-#include "gate/condition.h"
-#include "gate/guard.h"
-#include "gate/scenarios.h"
-#include "gate/update.h"
-#include "gate/verdict.h"
+#include "gate/match/condition.h"
+#include "gate/match/update.h"
+#include "gate/rules/guard.h"
+#include "gate/rules/scenarios.h"
+#include "gate/rules/verdict.h"
 #include "model/runs/activity.h"
+#include "tests/unit/gate/names.h"
 
 namespace csnake::gate {
 namespace {
@@ -50,7 +51,7 @@ model::Catalogue Code(const std::vector<Fault>& faults = {kAppend, kCopy, kTimeo
 Confirmation Outage(const model::Condition& condition, double share = 0.6, Fault line = kTimeout) {
   Confirmation outage;
   outage.setup = {"writers", {}, condition};
-  outage.trigger = {.fault = kAppend, .length_ns = 8'000 * kMs / condition.clock_factor};
+  outage.trigger = {.fault = kAppend, .length_ns = 8'000 * kMs};
   outage.persists = {line};
   outage.prevented_by = {{.fault = line, .keeps_firing = true}};
   outage.explanation = model::Explanation::kCascade;
@@ -101,7 +102,7 @@ Finding First(const Known& known, const Stories& now, const Tried& tried = Tried
 
 Trial Stall(const model::Condition& condition, Outcome outcome = Outcome::kRecovered, int64_t length_ms = 8'000) {
   return {.setup = {"writers", {}, condition},
-          .trigger = {.fault = kAppend, .length_ns = length_ms * kMs / condition.clock_factor},
+          .trigger = {.fault = kAppend, .length_ns = length_ms * kMs},
           .outcome = outcome,
           .persists = {kTimeout}};
 }
@@ -228,15 +229,11 @@ TEST(Conditional, IsFixedOnlyUnderItsKindOfConditionAtAsHighAShare) {
   EXPECT_EQ(EndingFor("new-conditional", known, {}), Ending::kInconclusive);
 }
 
-TEST(Conditional, RatesAndClocksAreKindsOfTheirOwn) {
+TEST(Conditional, ARateIsAKindOfItsOwn) {
   const Known rate = Committed(StoriesWith({Outage({.rate = 900}, 0.6)}));
   const model::SoakSetup writers{"writers", {}};
   EXPECT_EQ(First(rate, {}, TriedWith({Stall({.rate = 400})}, {{writers, 500}})).status, Status::kFixed);
   EXPECT_EQ(First(rate, {}, TriedWith({Stall({.rate = 900})}, {{writers, 5'000}})).status, Status::kNotChecked);
-  const Known clocks = Committed(StoriesWith({Outage({.clock_factor = 8})}));
-  EXPECT_EQ(clocks.baseline.stories.at(0).margin.value_or(Margin{}).stayed_ms, 8'000);
-  EXPECT_EQ(First(clocks, {}, TriedWith({Stall({.clock_factor = 8})})).status, Status::kFixed);
-  EXPECT_EQ(First(clocks, {}, TriedWith({Stall({.clock_factor = 2})})).status, Status::kNotChecked);
 }
 
 TEST(Conditional, IsPrunedWhenItsLoopIsGone) {
@@ -299,7 +296,7 @@ TEST(Conditional, NeverChangesTheEndingOfADefaultGate) {
 }
 
 TEST(Conditional, TheBaselineKeepsItAndRefusesHalfOfIt) {
-  const Stories now = StoriesWith({Outage({.slowed = kAppend, .cost_ns = kMs, .clock_factor = 4}, 0.17)});
+  const Stories now = StoriesWith({Outage({.slowed = kAppend, .cost_ns = kMs, .recovery_ns = 900 * kMs}, 0.17)});
   EXPECT_EQ(Committed(now).baseline.stories.at(0).condition, now[0].condition);
   const auto read = [](const std::string& verdict) {
     const std::string margin = R"("margin": {"soak": "s", "trigger": "event e", "survived_ms": 0, "stayed_ms": 0})";
@@ -314,7 +311,7 @@ TEST(Conditional, TheBaselineKeepsItAndRefusesHalfOfIt) {
 }
 
 TEST(Conditional, AGuardFindsItsSlowedLoopAgainOrSaysThatItIsGone) {
-  const Confirmation outage = Outage({.slowed = kCopy, .cost_ns = 1'600, .clock_factor = 4, .recovery_ns = 500 * kMs});
+  const Confirmation outage = Outage({.slowed = kCopy, .cost_ns = 1'600, .recovery_ns = 500 * kMs});
   const Guard written = GuardOf(Code(), outage, "c-3", "s", {kLag});
   EXPECT_TRUE(ToText(written).contains("length_ms: 8000")) << ToText(written);
   const Guard guard = GuardFromText(ToText(written), "g.yml").value();
@@ -383,6 +380,38 @@ TEST(Scenarios, AnOutageOfTheBaselineIsRepeatedInRenamedCodeAndAConditionalOneOn
   const Scenarios all = ScenariosOf(committed, Code());
   ASSERT_EQ(all.possible.size(), 2U);
   EXPECT_EQ(all.possible[1].plan.setup.condition, kSlowAppend);
+}
+
+model::TrialPlan Repeated(const Confirmation& outage, const model::Catalogue& code = Code()) {
+  const gate::Committed committed{.stories = Committed(StoriesWith({outage})).baseline.stories,
+                                  .soaks = {{.setup = {"writers", {}}}},
+                                  .conditional = true};
+  return ScenariosOf(committed, code).possible.at(0).plan;
+}
+
+TEST(Scenarios, ASlowedRecoveryKeepsItsLengthAndASteadyCostGetsNone) {
+  for (const int64_t recovery_ns : {int64_t{0}, 40'000 * kMs, 1'800'000 * kMs}) {
+    Confirmation outage = Outage({.slowed = kCopy, .cost_ns = kMs, .recovery_ns = recovery_ns});
+    outage.vulnerability->capacity = 0;
+    EXPECT_EQ(Repeated(outage).setup, outage.setup);
+  }
+}
+
+TEST(Scenarios, AFailingCallIsNeitherRepeatedNorClearedByADelayInIt) {
+  const Fault failing{{9}, Kind::kLibraryError, 0};
+  model::Catalogue code = Code();
+  model::Site& call = code.sites[failing.site] = code.sites.at(kAppend.site);
+  call.id = failing.site;
+  call.kind = failing.kind;
+  Confirmation outage = Outage({});
+  outage.trigger.fault->kind = failing.kind;
+  EXPECT_EQ(Repeated(outage, code).trigger.fault, failing);
+
+  const Known known = Committed(StoriesWith({outage}));
+  Trial survived = Stall({});
+  EXPECT_EQ(First(known, {}, TriedWith({survived})).status, Status::kNotChecked);
+  survived.trigger = outage.trigger;
+  EXPECT_EQ(First(known, {}, TriedWith({survived})).status, Status::kFixed);
 }
 
 TEST(Scenarios, AGuardThatCannotBeMadeIsNotCheckedAndFailsNothing) {

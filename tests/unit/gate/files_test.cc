@@ -5,9 +5,10 @@
 #include <utility>
 #include <vector>
 
-#include "gate/baseline.h"
-#include "gate/guard.h"
-#include "gate/triage.h"
+#include "gate/rules/guard.h"
+#include "store/committed/baseline.h"
+#include "store/committed/triage.h"
+#include "tests/unit/gate/names.h"
 
 namespace csnake::gate {
 namespace {
@@ -103,8 +104,10 @@ TEST(BaselineFile, SaysWhatIsWrongAndWhere) {
                   {head + R"({"id": "c-1", "verdict": "Confirmed"}]})", "f:2:26: verdict: expected confirmed,"},
                   {head + R"({"id": "c-1"}]})", "f:2:1: `verdict` is missing"},
                   {head + one + "},\n" + one + ", \"story\": \"s\"}]}", "f:3:1: c-1 stands twice"},
-                  {R"({"schema": 2, "more": []})", "f:1:12: the file has a newer format"},
-                  {R"({"schema": "one", "findings": []})", "f:1:12: schema: expected 1, not `one`"}});
+                  {R"({"schema": 3, "more": []})", "f:1:12: the file has a newer format"},
+                  {R"({"schema": 2, "findings": [], "times": [{"soak": "s", "length_ms": 1}]})",
+                   "f:1:41: expected either `event` or `at`"},
+                  {R"({"schema": "one", "findings": []})", "f:1:12: schema: expected 2, not `one`"}});
   EXPECT_EQ(BaselineFromText(head + one + "},\n" + one + "}]}", "f").value().stories.size(), 1U);
   EXPECT_TRUE(BaselineFromText(R"({"schema": "1", "findings": []})", "f"));
 }

@@ -1,5 +1,5 @@
 // No build passes what was not checked.
-#include "gate/gaps.h"
+#include "gate/rules/gaps.h"
 
 #include <gtest/gtest.h>
 
@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "tests/unit/gate/build.h"
+#include "tests/unit/gate/names.h"
 
 namespace csnake::gate {
 namespace {

@@ -1,9 +1,10 @@
 // A guard is written once and read for years, while the code around it changes.
-#include "gate/guard.h"
+#include "gate/rules/guard.h"
 
 #include <gtest/gtest.h>
 
-#include "gate/scenarios.h"
+#include "gate/rules/scenarios.h"
+#include "tests/unit/gate/names.h"
 
 namespace csnake::gate {
 namespace {

@@ -7,11 +7,12 @@
 #include <string>
 #include <vector>
 
-#include "gate/update.h"
-#include "gate/verdict.h"
+#include "gate/match/update.h"
+#include "gate/rules/verdict.h"
 #include "model/findings/cycle_id.h"
 #include "model/trials/cause.h"
 #include "report/formats/formats.h"
+#include "tests/unit/gate/names.h"
 
 namespace csnake::gate {
 namespace {
@@ -155,7 +156,7 @@ TEST(Outages, AFindingStaysKnownWhenItsOtherLineLeads) {
   EXPECT_EQ(After(before, Campaign("b", {known})), Statuses{Status::kKnown});
 }
 
-TEST(Outages, AnEntryOfAnEarlierReleaseCoversTheOneThatFitsItBest) {
+TEST(Outages, AnEntryWithoutCallersCoversTheOneThatFitsItBest) {
   const auto before = Campaign("a", {Outage({kTimeout}, {kTimeout}, kCopy)});
   const auto now = Campaign("b", {Behind(kRefused, kAppend), Behind(kFailed, kCopy)});
   EXPECT_EQ(After(before, now), (Statuses{Status::kNew, Status::kKnown}));
@@ -338,7 +339,8 @@ TEST(Damage, ADecisionHoldsUntilItExpires) {
 
 TEST(Damage, ExcusesAnOpenOutageAndNoCascade) {
   const auto open = Campaign("b", {Outage({}, {kTimeout})});
-  const auto latched = Damaged(kAppend, 600'000'000, "nothing sustains it");
+  auto latched = Damaged(kAppend, 600'000'000, "nothing sustains it");
+  latched[0].crash = false;
   EXPECT_EQ(After(latched, open), Statuses{Status::kKnown});
   EXPECT_EQ(After(Damaged(kAppend), open), Statuses{Status::kNew}) << "no knock-out turns it into a crash";
   EXPECT_EQ(After(open, Damaged(kAppend)), Statuses{Status::kKnown});

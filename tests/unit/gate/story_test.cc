@@ -1,10 +1,11 @@
 // From findings and stored runs to what the gate compares.
-#include "gate/story.h"
+#include "gate/match/story.h"
 
 #include <gtest/gtest.h>
 
-#include "gate/tried.h"
+#include "gate/match/tried.h"
 #include "tests/support/scratch.h"
+#include "tests/unit/gate/names.h"
 
 namespace csnake::gate {
 namespace {
@@ -46,7 +47,7 @@ model::Findings Resend() {
 
 TEST(Stories, AProcessHasTheSameNameInEveryCheckout) {
   const model::Trial trial{.setup = {}, .trigger = {.fault = kDrain, .program = "/a/build/server", .instance = 2}};
-  EXPECT_EQ(StoryOf(Code(), trial).margin->process, "2 of server");
+  EXPECT_EQ(StoryOf(Code(), trial).margin->process, (ProcessKey{"server", 2}));
 }
 
 TEST(Stories, NameTheLoopsThatWereSlowed) {
@@ -71,7 +72,12 @@ TEST(Stories, OfOutagesTellWhatKeepsOccurringAndTheMargin) {
   EXPECT_TRUE(story.loops.empty());
   EXPECT_EQ(story.words, "The system does not recover from a stall in `relay::Serve`");
   EXPECT_EQ(story.keeps, (std::vector<Place>{{"relay::Deliver", "src/a.cc", "Deliver"}}));
-  EXPECT_EQ(story.margin, (Margin{"soak writers, replicas 3", "relay::Serve (src/a.cc): Serve", "", 300, 600}));
+  EXPECT_EQ(story.margin, (Margin{{"writers", {{"replicas", "3"}}},
+                                  {.place = Place{"relay::Serve", "src/a.cc", "Serve"}},
+                                  {},
+                                  300,
+                                  600,
+                                  Kind::kDelay}));
 }
 
 TEST(Tried, KnowsTestsThatTookPartAndFaultsThatWereMade) {
@@ -95,7 +101,7 @@ TEST(Tried, KnowsTestsThatTookPartAndFaultsThatWereMade) {
   ASSERT_TRUE(tried) << tried.error().message;
   EXPECT_EQ(tried->tests, std::set<std::string>{"T.Slow"});
   EXPECT_EQ(tried->made, (std::map<Place, std::set<std::string>>{{{"relay::Drain", "src/a.cc", "Drain"}, {"T.Slow"}}}));
-  EXPECT_EQ(tried->survived, (std::vector<Recovery>{{"soak writers", "event restart", "", 0}}));
+  EXPECT_EQ(tried->survived, (std::vector<Recovery>{{{"writers"}, {"restart"}, {}, 0}}));
   EXPECT_EQ(tried->code.size(), 3U);
 }
 

@@ -1,12 +1,13 @@
-#include "gate/times.h"
+#include "gate/rules/times.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <random>
 
-#include "gate/baseline.h"
-#include "gate/verdict.h"
+#include "gate/rules/verdict.h"
+#include "store/committed/baseline.h"
+#include "tests/unit/gate/names.h"
 
 namespace csnake::gate {
 namespace {
@@ -21,7 +22,7 @@ using Seconds = std::vector<int64_t>;
 // A crash of 96 s, with one instance for each downtime. A victim that begins with `m` is a server's name.
 Cell CrashOf(const std::string& victim, const Seconds& downtimes_s, int64_t recovery_s = 1) {
   const std::string event = "crash " + victim;
-  Cell cell{{"soak raft", "event " + event, "", 96'000}, "event " + event, {"raft", {}}};
+  Cell cell{{{"raft"}, {event}, {}, 96'000}, {event}, {"raft", {}}};
   model::EventResult& result = cell.result;
   result.trigger = {.event = event, .length_ns = 96 * kNs};
   result.kind = "crash";
@@ -72,7 +73,7 @@ TEST(CheckTimes, ARecoveryThatTheBaselineNeededAfterAnotherFaultOfThatVictimPass
     Cell cell = CrashOf("follower", downtimes_s, recovery_s);
     cell.result.kind = "isolate";
     cell.result.trigger.event = "isolate follower";
-    cell.first_peer = cell.key.trigger = "event isolate follower";
+    cell.first_peer = cell.key.trigger = {"isolate follower"};
     return cell;
   };
   const auto ending = [&](const Cell& other, int64_t recovery_s) {
@@ -158,8 +159,11 @@ TEST(UpdateOutcomes, KeepsWhatWasNotMeasuredWhileItCanRecur) {
 }
 
 TEST(Baseline, KeepsOutcomes) {
-  const CellKey stall{"soak raft", "Apply (kv.cc): while (more) {", "2 of kv", 6000};
-  const Baseline baseline{.outcomes = {{{stall, std::nullopt, 500, true}, {CrashOf("a", {1}).key, 1000, 500}},
+  const CellKey stall{{"raft", {{"size", "3"}}},
+                      {.place = Place{"Apply<void (int)>", "kv (copy).cc", "while (more) {"}},
+                      {"kv", 2},
+                      6000};
+  const Baseline baseline{.outcomes = {{{stall, std::nullopt, std::nullopt}, {CrashOf("a", {1}).key, 1000, 500}},
                                        {{stall, true, false}, {CrashOf("b", {1}).key, false, true}}}};
   EXPECT_EQ(BaselineFromText(ToText(baseline), "file"), baseline);
 }

@@ -1,11 +1,13 @@
 // Decisions of people: reading, and editing that leaves everything else alone.
-#include "gate/triage.h"
+#include "store/committed/triage.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <random>
 #include <sstream>
+
+#include "tests/unit/gate/names.h"
 
 namespace csnake::gate {
 namespace {

@@ -1,11 +1,12 @@
 // What fails a build, and what does not.
-#include "gate/verdict.h"
+#include "gate/rules/verdict.h"
 
 #include <gtest/gtest.h>
 
 #include <nlohmann/json.hpp>
 
 #include "tests/unit/gate/build.h"
+#include "tests/unit/gate/names.h"
 
 namespace csnake::gate {
 namespace {
@@ -45,13 +46,13 @@ TEST(Verdict, ASystemThatStayedDownNeverPassesInSilence) {
   const Story trial{.keeps = kStorm.keeps, .margin = kStorm.margin};
   const Judgement judgement = Judge({}, {}, {.unconfirmed = {trial, trial}}, {.fail_on = {}});
   EXPECT_EQ(Conclude(judgement), Ending::kPass);
-  EXPECT_TRUE(ToText(judgement).contains(kStorm.margin->trigger));
+  EXPECT_TRUE(ToText(judgement).contains(ToText(kStorm.margin->trigger)));
   EXPECT_TRUE(Sentence(judgement, "").contains("stayed down after 1 trigger "));
   EXPECT_EQ(nlohmann::json::parse(ToJson(judgement))["stayed_down"].size(), 1U);
 }
 
 TEST(Verdict, OnlyAFindingAnswersForATriggerThatStayedDown) {
-  const Margin margin{.soak = kStorm.margin->soak, .trigger = "event pause", .stayed_ms = 600};
+  const Margin margin{.soak = kStorm.margin->soak, .trigger = {"pause"}, .stayed_ms = 600};
   Tried tried{.unconfirmed = {{.keeps = kStorm.keeps, .margin = margin}}};
   EXPECT_TRUE(Judge({}, std::vector{kStorm}, tried, kRules).stayed_down.empty());
   tried.survived = {{.soak = margin.soak, .trigger = margin.trigger, .trigger_ms = 6000}};

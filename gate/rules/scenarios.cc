@@ -1,0 +1,138 @@
+#include "gate/rules/scenarios.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+
+namespace csnake::gate {
+namespace {
+
+using model::Code;
+using model::Fail;
+using model::Result;
+
+constexpr int64_t kMillisecond = 1'000'000;
+// Near the tipping point chance decides, so a shorter trigger is doubled. A longer one would cost minutes.
+constexpr int64_t kDoubledBelowMs = 6'000;
+
+const SoakOutline* FindSoak(std::span<const SoakOutline> soaks, const SoakKey& key) {
+  const auto soak = std::ranges::find(soaks, key, [](const SoakOutline& one) { return store::SoakKeyOf(one.setup); });
+  return soak == soaks.end() ? nullptr : &*soak;
+}
+
+// An outage of the baseline file, in the form of a guard.
+Guard AsGuard(const Story& story, std::span<const SoakOutline> soaks, const model::Catalogue& catalogue) {
+  const Margin& margin = *story.margin;
+  const Condition under = story.condition.value_or(Condition());
+  const SoakOutline* soak = FindSoak(soaks, margin.soak);
+  const bool is_doubled = margin.stayed_ms < kDoubledBelowMs && !(soak && soak->fixed.contains(margin.trigger.event));
+  Guard guard{.id = story.id,
+              .setup = {margin.soak.name, margin.soak.settings},
+              .place = margin.trigger.place,
+              .trigger = {.event = margin.trigger.event,
+                          .program = margin.process.program,
+                          .instance = margin.process.instance,
+                          .length_ns = (is_doubled ? 2 : 1) * margin.stayed_ms * kMillisecond},
+              .slowed = under.slowed,
+              .clock = !story.condition && margin.stayed_ms > kRealTimeMaxMs ? model::Clock::kSimulated : under.clock};
+  guard.setup.condition = {.rate = under.rate,
+                           .slowed_in = under.slowed_in,
+                           .cost_ns = under.cost_ns,
+                           .recovery_ns = under.recovery_ns,
+                           .scales = under.scales};
+  if (!guard.place) return guard;
+  guard.trigger.fault = {.site = {}, .kind = margin.fault.value_or(model::Kind::kDelay), .value = 0};
+  // Only two kinds confirm an outage, so an entry that names none means the one that its place has.
+  if (!margin.fault && !TriggerIn(guard, catalogue)) guard.trigger.fault->kind = model::Kind::kLibraryError;
+  return guard;
+}
+
+bool IsConditional(const Guard& guard) { return guard.slowed || !guard.setup.condition.IsNone(); }
+
+Result<model::TrialPlan> PlanOf(const Guard& guard, std::span<const SoakOutline> soaks,
+                                const model::Catalogue& catalogue) {
+  const SoakOutline* soak = FindSoak(soaks, store::SoakKeyOf(guard.setup));
+  const std::string name = ToText(store::SoakKeyOf(guard.setup));
+  if (soak == nullptr) return Fail(Code::kUnavailable, "csnake.yml has no " + name);
+  if (!guard.trigger.fault && !soak->events.contains(guard.trigger.event))
+    return Fail(Code::kUnavailable, name + " has no event " + guard.trigger.event);
+  if (guard.setup.condition.rate > 0 && !soak->has_rate) return Fail(Code::kUnavailable, name + " has no {rate}");
+  for (const auto& [scale, value] : guard.setup.condition.scales)
+    if (!soak->scales.contains(scale))
+      return Fail(Code::kUnavailable, fmt::format("{} has no scale {{{}}}", name, scale));
+  const auto setup = SetupIn(guard, catalogue);
+  if (!setup) return std::unexpected(setup.error());
+  const auto trigger = TriggerIn(guard, catalogue);
+  if (!trigger) return std::unexpected(trigger.error());
+  return model::TrialPlan{.setup = *setup, .trigger = *trigger, .clock = guard.clock};
+}
+
+}  // namespace
+
+Scenarios ScenariosOf(const Committed& committed, const model::Catalogue& catalogue) {
+  Scenarios scenarios;
+  const auto add = [&](const Guard& guard) {
+    const auto plan = PlanOf(guard, committed.soaks, catalogue);
+    if (plan)
+      scenarios.possible.push_back({guard.id, *plan});
+    else
+      scenarios.impossible.push_back({guard.id, plan.error().message});
+  };
+  for (const Guard& guard : committed.guards)
+    if (committed.conditional || !IsConditional(guard)) add(guard);
+  // A gate holds no tests.
+  for (const Story& story : committed.stories)
+    if (story.margin && story.margin->soak.held_test.empty() && !story.damage &&
+        (committed.conditional || !story.condition))
+      add(AsGuard(story, committed.soaks, catalogue));
+  return scenarios;
+}
+
+bool CanRecur(const CellKey& key, std::span<const SoakOutline> soaks, const Places& code) {
+  const SoakOutline* soak = FindSoak(soaks, key.soak);
+  if (soak == nullptr) return false;
+  return key.trigger.place ? !Find(*key.trigger.place, code).empty() : soak->events.contains(key.trigger.event);
+}
+
+void AddUncheckedGuards(std::span<const Guard> guards, std::span<const model::Unmade> unmade, Judgement& judgement) {
+  for (const model::Unmade& one : unmade) {
+    const auto guard = std::ranges::find(guards, one.id, &Guard::id);
+    const auto tells = [&](const Finding& finding) { return finding.story.id == one.id; };
+    if (guard == guards.end() || std::ranges::any_of(judgement.findings, tells)) continue;
+    const auto verdict = IsConditional(*guard) ? model::Verdict::kConditional : model::Verdict::kConfirmed;
+    judgement.findings.push_back({.story = {.id = one.id, .verdict = verdict, .words = guard->story},
+                                  .status = Status::kNotChecked,
+                                  .note = one.why});
+  }
+}
+
+std::vector<DueGuard> DueGuards(const Committed& committed, const model::Catalogue& catalogue,
+                                std::span<const model::Unmade> unmade, const Known& known, const Rules& rules,
+                                Judgement& judgement) {
+  std::vector<DueGuard> due;
+  for (const Guard& guard : committed.guards) {
+    const auto plan = PlanOf(guard, committed.soaks, catalogue);
+    const auto in_vain = std::ranges::find(unmade, guard.id, &model::Unmade::id);
+    const auto decision = std::ranges::find(known.decisions, guard.id, &Decision::id);
+    if (decision != known.decisions.end() && !IsExpired(*decision, rules.today)) {
+      AddUncheckedGuard(guard, "its finding has a triage decision", judgement);
+    } else if (!plan || in_vain != unmade.end()) {
+      judgement.unchecked_guards.push_back(guard.id);
+      AddGap(fmt::format(
+                 "the guard {} could not run: {}; correct its file, save it again with `csnake guard FP`, or delete it",
+                 guard.id, plan ? in_vain->why : plan.error().message),
+             judgement);
+    } else {
+      due.push_back({guard, *plan});
+    }
+  }
+  return due;
+}
+
+void AddUncheckedGuard(const Guard& guard, const std::string& why, Judgement& judgement) {
+  judgement.unchecked_guards.push_back(guard.id);
+  AddLimit(guard.setup, "the guard " + guard.id + " was not checked: " + why, judgement);
+}
+
+}  // namespace csnake::gate
