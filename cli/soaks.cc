@@ -33,8 +33,7 @@ bool OnlyMeasures(const model::Trial& trial) { return model::IsProbe(trial.role)
 // "300 ms of delay in kv::Log::Apply (src/apply.cc:120) (soak writers)".
 std::string TriggerIn(const model::Catalogue& catalogue, const model::SoakSetup& setup, const model::Trigger& trigger) {
   const auto name = [&](const model::Fault& fault) { return report::Describe(catalogue, fault); };
-  return fmt::format("{} ({})", report::NameOf(report::OnSystemClocks(setup, trigger), name),
-                     report::NameOf(catalogue, setup));
+  return fmt::format("{} ({})", report::NameOf(trigger, name), report::NameOf(catalogue, setup));
 }
 
 std::string Slowest(const model::Catalogue& catalogue, std::vector<model::Trial> trials) {
@@ -42,9 +41,7 @@ std::string Slowest(const model::Catalogue& catalogue, std::vector<model::Trial>
     return !model::IsBack(trial.outcome) || trial.recovery_ns == 0 || trial.trigger.IsNothing() ||
            !trial.knocked_out.empty() || !model::IsAsConfigured(trial);
   });
-  const auto recovery_ns = [](const model::Trial& trial) {
-    return report::OnSystemClocks(trial.setup, trial.recovery_ns);
-  };
+  const auto recovery_ns = [](const model::Trial& trial) { return trial.recovery_ns; };
   std::ranges::sort(trials, std::greater(), recovery_ns);
   std::string text = trials.empty() ? "" : "slowest recoveries:\n";
   for (const model::Trial& trial : std::span(trials).first(std::min(kListed, trials.size())))

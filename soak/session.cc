@@ -308,8 +308,8 @@ class Session {
     const Table& table = agenda_.SearchIn(setup).table();
     for (const auto& [key, row] : table.rows())
       for (const model::Trial* trial : key.first == setup.condition && !key.second.IsNothing() ? row : Trials()) {
-        if (trial->IsOlder() || agenda_.IsUnderWay(*trial) ||
-            Review(*trial, table.Ordinary(key.first)) == trial->outcome || !excused_.insert(trial).second)
+        if (agenda_.IsUnderWay(*trial) || Review(*trial, table.Ordinary(key.first)) == trial->outcome ||
+            !excused_.insert(trial).second)
           continue;
         auto again = JudgeWithControls(*trial, healthy_, table.Ordinary(key.first), campaign_);
         if (!again) {

@@ -46,7 +46,7 @@ Trial Excused(Trial trial, model::Outcome reviewed, const model::TrialRecord& re
 // The record of a trial that was excused may end before there is a verdict on what its controls leave of it.
 Trial JudgedAgainst(const Background& background, const Trial& stored, const model::TrialRecord& record) {
   Trial again = Judge(record);
-  if (again.trigger.IsNothing() || model::IsProbe(again.role) || again.IsOlder()) return again;
+  if (again.trigger.IsNothing() || model::IsProbe(again.role)) return again;
   if (again.outcome == model::Outcome::kUndecided && stored.note == kExcused) return stored;
   const model::Outcome reviewed = Review(again, background);
   return reviewed == again.outcome ? again : Excused(again, reviewed, record);

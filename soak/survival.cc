@@ -29,11 +29,11 @@ using model::Trial;
 
 constexpr size_t kNearest = 3;
 
-// At the soak's own rate and clocks, the lowest cost first.
+// At the soak's own rate and scales, the lowest cost first.
 std::set<model::Condition> CostsIn(const Table& table, const model::Fault& activity) {
   std::set<model::Condition> costs;
   for (const auto& [key, row] : table.Slowing({.slowed = activity}))
-    if (key.first.clock_factor == 1 && key.first.scales.empty()) costs.insert(key.first);
+    if (key.first.scales.empty()) costs.insert(key.first);
   return costs;
 }
 

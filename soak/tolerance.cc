@@ -19,8 +19,7 @@ using model::Trial;
 // A suspicion counts only once it belongs to a finding.
 bool IsDown(const Table& table, const Trial& trial) {
   const Outcome outcome = Review(trial, table.Ordinary(trial.setup.condition));
-  const bool is_suspicion =
-      outcome == Outcome::kSuspected || (trial.IsOlder() && trial.health && trial.health->back && !trial.earlier);
+  const bool is_suspicion = outcome == Outcome::kSuspected;
   return outcome == Outcome::kDown ||
          (model::Persists(outcome) && (!is_suspicion || table.suspicions.upheld.contains(model::PlanOf(trial))));
 }
@@ -44,7 +43,7 @@ void KeepSlowest(const Aftermath& one, Aftermath& slowest) {
 // A watch that ended before another instance's slow recovery says nothing against it. That of a sweep is brief, and
 // has to leave room for chance.
 bool EndedTooSoon(const Trial& trial, int64_t recovery_ns) {
-  return model::Persists(trial.outcome) && (trial.IsOlder() || IsBrief(trial)) &&
+  return model::Persists(trial.outcome) && IsBrief(trial) &&
          trial.watched_ns < (trial.role == model::TrialRole::kSweep ? 2 : 1) * recovery_ns;
 }
 

@@ -89,10 +89,8 @@ std::vector<const Stress*> StressesOf(const config::Soak& soak) {
 std::string WhyNever(const config::Soak& soak, const Seen& seen, std::string_view server, const Stress& stress) {
   if (std::string why = WhyNoStress(stress, server, soak.conditions, seen.obstacles); !why.empty()) return why;
   const bool is_unseen = !seen.obstacles.WhyUnseen(server).empty();
-  // A sweep of an earlier release has counted no gauge.
   const model::SiteId site = model::FaultOf(stress.activity, server).site;
-  const bool is_known = !is_unseen && !seen.reached.empty() &&
-                        (!disturb::IsGauge(site) || std::ranges::any_of(seen.reached, disturb::IsGauge));
+  const bool is_known = !is_unseen && !seen.reached.empty();
   return is_known && !seen.reached.contains(site) ? std::string(stress.words.idle) : "";
 }
 

@@ -53,8 +53,8 @@ std::vector<Fault> MeasuredFaults(const model::Findings& findings, const model::
   return faults;
 }
 
-std::optional<Place> EarlierCycleOf(const model::Catalogue& catalogue, const model::Findings& findings,
-                                    const model::Confirmation& outage) {
+std::optional<Place> PersistingCycleOf(const model::Catalogue& catalogue, const model::Findings& findings,
+                                       const model::Confirmation& outage) {
   std::optional<Place> best;
   std::tuple<int, int, bool, size_t, stitcher::Clarity> least;
   for (size_t c = 0; c < findings.clusters.size(); ++c) {
@@ -76,7 +76,7 @@ std::optional<Place> EarlierCycleOf(const model::Catalogue& catalogue, const mod
   return best;
 }
 
-std::string EarlierFingerprintOf(const model::Confirmation& outage) {
+std::string FingerprintOfLoops(const model::Confirmation& outage) {
   std::set<model::SiteId> loops, errors;
   for (const Fault& fault : outage.persists) (fault.kind == model::Kind::kDelay ? loops : errors).insert(fault.site);
   uint64_t hash = model::kHashSeed;

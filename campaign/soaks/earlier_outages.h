@@ -1,7 +1,7 @@
-// campaign/soaks/earlier_outages.h — keeps the ids of outages that a release without knock-outs confirmed.
+// campaign/soaks/earlier_outages.h — names an outage of which nothing is known but the faults that persist in it.
 //
-// Such an outage has no line to repair. Its id came from the cycle whose faults all persist in it, or else from its
-// loops. These rules are part of the stored format, and apply only to model::Confirmation::earlier. Pure.
+// Such an outage has no line to repair, and no rates. Its id comes from the cycle whose faults all persist in it, or else
+// from its loops. Committed files hold these ids, so the rules must not change. Pure.
 #pragma once
 
 #include <cstddef>
@@ -19,11 +19,15 @@ struct Place {
   size_t cycle = 0;  // In Cluster::cycles.
 };
 
+inline bool IsUnmeasured(const model::Confirmation& outage) {
+  return outage.knock_outs == 0 && outage.prevented_by.empty() && outage.failures.empty() && outage.work.empty();
+}
+
 // The faults that were really made or seen: structural hops follow from the code.
 std::vector<model::Fault> MeasuredFaults(const model::Findings& findings, const model::Cycle& cycle);
 
-std::optional<Place> EarlierCycleOf(const model::Catalogue& catalogue, const model::Findings& findings,
-                                    const model::Confirmation& outage);
-std::string EarlierFingerprintOf(const model::Confirmation& outage);
+std::optional<Place> PersistingCycleOf(const model::Catalogue& catalogue, const model::Findings& findings,
+                                       const model::Confirmation& outage);
+std::string FingerprintOfLoops(const model::Confirmation& outage);
 
 }  // namespace csnake::campaign

@@ -37,7 +37,7 @@ bool CameBack(const Trial& trial, std::span<const Trial> trials) {
          std::ranges::any_of(trials, [&](const Trial& other) { return soak::Overrules(other, trial); });
 }
 
-// A sweep knows only what its own trials reached, and not those of a release that kept no such list.
+// A sweep knows only what its own trials reached, so sweeps without any tell nothing.
 std::vector<Fault> Unreached(const std::vector<Fault>& faults, std::span<const Trial> trials,
                              std::span<const store::Sweep> sweeps) {
   std::vector<Fault> unreached;
@@ -58,8 +58,7 @@ template <typename Test>
 std::vector<Survived> Hardest(std::span<const Trial> trials, const std::vector<Fault>& faults, const Test& is_meant) {
   std::map<model::SoakSetup, Survived> hardest;
   const auto hardness = [](const Survived& one) {
-    return std::tuple(one.errors_occurred, one.setup.condition.cost_ns,
-                      one.trigger.length_ns * one.setup.condition.clock_factor);
+    return std::tuple(one.errors_occurred, one.setup.condition.cost_ns, one.trigger.length_ns);
   };
   for (const Trial& trial : trials) {
     if (!IsTest(trial) || !is_meant(trial)) continue;

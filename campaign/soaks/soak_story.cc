@@ -67,15 +67,15 @@ std::optional<Place> CycleOf(const model::Catalogue& catalogue, const model::Fin
 std::string FingerprintOf(const model::Catalogue& catalogue, const model::Confirmation& outage) {
   if (model::CauseOf(outage)) return model::FingerprintOfCause(catalogue, outage);
   const std::string signs = model::FingerprintOfSigns(outage);
-  return signs.empty() ? EarlierFingerprintOf(outage) : signs;
+  return signs.empty() ? FingerprintOfLoops(outage) : signs;
 }
 
-// The tests have shown which of the extra work comes back as the error. An earlier outage has only its timeline, whose
+// The tests have shown which of the extra work comes back as the error. An unmeasured outage has only its timeline, whose
 // first rate behind the health should be the error of the cycle.
 void LeadWith(const std::vector<Fault>& story, model::Confirmation& outage) {
   std::ranges::stable_partition(outage.work,
                                 [&](const model::Rate& rate) { return std::ranges::count(story, rate.fault) > 0; });
-  if (!outage.earlier) return;
+  if (!IsUnmeasured(outage)) return;
   std::ranges::stable_partition(outage.course.rates, [&](const model::RateLine& rate) {
     return !rate.fault || (model::IsError(rate.fault->kind) && std::ranges::count(story, *rate.fault) > 0);
   });
@@ -108,7 +108,7 @@ void AddSoaks(const model::Catalogue& catalogue, soak::Conclusions conclusions, 
   for (size_t i = 0; i < findings.confirmations.size(); ++i) {
     const model::Confirmation& outage = findings.confirmations[i];
     const Verdict verdict = outage.IsConditional() ? Verdict::kConditional : Verdict::kConfirmed;
-    if (const auto place = (outage.earlier ? EarlierCycleOf : CycleOf)(catalogue, findings, outage)) {
+    if (const auto place = (IsUnmeasured(outage) ? PersistingCycleOf : CycleOf)(catalogue, findings, outage)) {
       LeadWith(MeasuredFaults(findings, findings.cycles[findings.clusters[place->cluster].cycles[place->cycle]]),
                findings.confirmations[i]);
       // The same cascade under another load: it stands there once for each.

@@ -163,14 +163,13 @@ class RunsCommand final : public Command {
   }
 
   static std::string ToJson(const model::Catalogue& catalogue, const model::Trial& trial, const Logs& logs = {}) {
-    nlohmann::ordered_json json = {
-        {"soak", trial.setup.name},
-        {"settings", trial.setup.settings},
-        {"outcome", model::ToName(trial.outcome)},
-        {"trigger_ms", report::OnSystemClocks(trial.setup, trial.trigger.length_ns) / 1'000'000},
-        {"recovery_ms", report::OnSystemClocks(trial.setup, trial.recovery_ns) / 1'000'000},
-        {"fresh", trial.fresh},
-        {"repeat", trial.repeat}};
+    nlohmann::ordered_json json = {{"soak", trial.setup.name},
+                                   {"settings", trial.setup.settings},
+                                   {"outcome", model::ToName(trial.outcome)},
+                                   {"trigger_ms", trial.trigger.length_ns / 1'000'000},
+                                   {"recovery_ms", trial.recovery_ns / 1'000'000},
+                                   {"fresh", trial.fresh},
+                                   {"repeat", trial.repeat}};
     if (trial.trigger.fault)
       json["fault"] = {{"site", model::ToHex(trial.trigger.fault->site.value)},
                        {"story", report::Describe(catalogue, *trial.trigger.fault)}};

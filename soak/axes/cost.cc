@@ -14,17 +14,6 @@ using model::Outcome;
 using model::Trial;
 using model::Vulnerability;
 
-// A stored outage that was repeated in real time has only the ramp that faster clocks showed.
-const Trials& RampsOf(const Table& table, const Condition& condition) {
-  const Trials& own =
-      table.Probes({.rate = condition.rate, .clock_factor = condition.clock_factor}, {.fault = condition.slowed});
-  if (!own.empty()) return own;
-  const auto other = std::ranges::find_if(table.probes(), [&](const auto& row) {
-    return row.first.first.rate == condition.rate && row.first.second.fault == condition.slowed;
-  });
-  return other == table.probes().end() ? own : other->second;
-}
-
 class SteadyCost final : public Cost {
  public:
   using Cost::Cost;
@@ -43,7 +32,7 @@ class SteadyCost final : public Cost {
       if (key.second.IsNothing() && std::ranges::count(row, Outcome::kRecovered, &Trial::outcome) == std::ssize(row))
         borne_ns = std::max(borne_ns, key.first.cost_ns);
     }
-    for (const Trial* ramp : RampsOf(table(), condition)) {
+    for (const Trial* ramp : table().Probes({.rate = condition.rate}, {.fault = condition.slowed})) {
       if (!ramp->borne) continue;
       cost.today = static_cast<double>(ramp->borne->today_ns);
       // The system has borne the cost of its outage and of its healthy controls, whatever the ramp said.
@@ -69,7 +58,7 @@ class SteadyCost final : public Cost {
 
 std::optional<int64_t> Cost::LevelOf(const Scenario& scenario) const {
   const Condition& own = top().condition;
-  if (scenario.condition == Condition{.rate = own.rate, .clock_factor = own.clock_factor}) return 0;
+  if (scenario.condition == Condition{.rate = own.rate}) return 0;
   const int64_t level = scenario.condition.cost_ns;
   return At(level).condition == scenario.condition ? std::optional(level) : std::nullopt;
 }
@@ -89,7 +78,7 @@ Vulnerability Cost::Today() const {
     cost.activity = condition.slowed;
     cost.is_bandwidth = stress->unit == disturb::Stress::Unit::kSpeed;
   }
-  for (const Trial* trial : table().Row({.clock_factor = condition.clock_factor}, trigger))
+  for (const Trial* trial : table().Row({}, trigger))
     if (const auto loop = std::ranges::find(trial->extra, condition.slowed, &model::ExtraWork::fault);
         loop != trial->extra.end() && cost.today == 0)
       cost.today = static_cast<double>(loop->each_ns);

@@ -75,7 +75,7 @@ class RateOfLoad final : public Axis {
 
   std::optional<model::Vulnerability> Measured() const override {
     const Capacity capacity = CapacityOf(table());
-    if (top().condition.rate == 0 && (capacity.rate == 0 || top().condition.clock_factor > 1)) return std::nullopt;
+    if (top().condition.rate == 0 && capacity.rate == 0) return std::nullopt;
     return model::Vulnerability{.today = static_cast<double>(today_),
                                 .capacity = static_cast<double>(capacity.rate),
                                 .bound = capacity.bound,

@@ -37,9 +37,7 @@ class SlowedRecovery final : public Cost {
   }
 
  private:
-  model::Condition Plain() const {
-    return {.clock_factor = top().condition.clock_factor, .scales = top().condition.scales};
-  }
+  model::Condition Plain() const { return {.scales = top().condition.scales}; }
 };
 
 }  // namespace

@@ -20,7 +20,7 @@ double InMostOf(size_t controls, std::vector<double> values) {
   return values[(controls - 1) / 2];
 }
 
-// Earlier releases kept only what persisted in a control under a condition.
+// A failure may begin only with age, so it counts with its rate at the end of the control.
 std::map<Fault, double> RatesOf(const Trial& control) {
   std::map<Fault, double> rates;
   const double seconds = static_cast<double>(std::max(kLookNs, LastedNs(control))) / kSecond;
@@ -30,22 +30,12 @@ std::map<Fault, double> RatesOf(const Trial& control) {
   return rates;
 }
 
-// Older releases kept only the health at the end. With all of its health, a trial that was not back had a signal out of bounds.
-std::optional<model::Dips> DipsOf(const Trial& trial) {
-  if (!trial.IsOlder() || !trial.health || trial.health->before <= 0) return trial.dips;
-  const double loss = std::max(0.0, 1 - (trial.health->after / trial.health->before));
-  if (!trial.health->back && loss <= kLeastLoss) return std::nullopt;
-  model::Dips dips;
-  for (size_t scale = 0; scale < model::kDipScales; ++scale) dips.health[scale] = loss * model::kDipScalesS[scale];
-  return dips;
-}
-
 model::Dips DipsOfMost(const Trials& controls) {
   model::Dips most;
   for (const auto part : {&model::Dips::health, &model::Dips::signals})
     for (size_t scale = 0; scale < model::kDipScales; ++scale) {
       std::vector<double> losses;
-      for (const Trial* one : controls) losses.push_back((DipsOf(*one).value_or(model::Dips()).*part)[scale]);
+      for (const Trial* one : controls) losses.push_back((one->dips.value_or(model::Dips()).*part)[scale]);
       (most.*part)[scale] = InMostOf(controls.size(), std::move(losses));
     }
   return most;
@@ -61,8 +51,7 @@ bool Background::Explains(const Fault& failure, double per_second) const {
 Background BackgroundOf(const Trials& trials) {
   Trials controls = trials;
   std::erase_if(controls, [](const Trial* one) {
-    return one->role != model::TrialRole::kControl || one->earlier || one->outcome == Outcome::kNotMade ||
-           IsUnhealthy(*one);
+    return one->role != model::TrialRole::kControl || one->outcome == Outcome::kNotMade || IsUnhealthy(*one);
   });
   if (controls.empty()) return {};
   int64_t oldest_ns = 0;
@@ -92,14 +81,10 @@ std::vector<Fault> FailuresOf(const Trial& trial, const Background& background) 
 }
 
 Outcome Review(const Trial& trial, const Background& background) {
-  if (!model::Persists(trial.outcome) || trial.earlier) return trial.outcome;
+  if (!model::Persists(trial.outcome)) return trial.outcome;
   const bool has_failures = !FailuresOf(trial, background).empty();
   if (!HasLostHealth(trial)) return has_failures || trial.failures.empty() ? trial.outcome : Outcome::kRecovered;
-  // An older release counted failures against the service level.
-  const std::optional<model::Dips> dips = DipsOf(trial);
-  const model::Condition condition = trial.IsOlder() ? model::Condition() : trial.setup.condition;
-  if (!dips || background.health == 0 || (has_failures && trial.IsOlder()) ||
-      !AreUsual(*dips, background.dips, condition))
+  if (!trial.dips || background.health == 0 || !AreUsual(*trial.dips, background.dips, trial.setup.condition))
     return trial.outcome;
   return has_failures ? Outcome::kSuspected : Outcome::kRecovered;
 }

@@ -19,12 +19,6 @@ double LossOf(const model::HealthChange& health) { return std::max(0.0, health.b
 // The extra work of the slowed loop is what sustains an outage, so a system with most of that work has the outage.
 bool HasMostWork(const Trial& trial, double extra) { return extra > 0 && kMoved * ExtraOfSlowed(trial) > extra; }
 
-double FailuresPerSecond(const Trial& trial) {
-  double sum = 0;
-  for (const model::Fault& failure : trial.failures) sum += HighestRate({&trial}, failure);
-  return sum;
-}
-
 // Other failures are the same outage if they waste work too, and are about as many: another time-out has taken over.
 // A long window may also have a few stray ones.
 bool WastesWork(const Signature& outage, const Trial& trial, const std::vector<model::Fault>& failures) {
@@ -47,8 +41,7 @@ Match InHeldTest(const Signature& outage, const Trial& trial, Outcome outcome) {
 
 Signature SignatureOf(const Trials& stayed, const Background& background) {
   Invariant(!stayed.empty(), "an outage has a trial");
-  Signature outage{
-      .loss = 0, .extra = ExtraOfSlowed(*stayed.front()), .failures_per_second = FailuresPerSecond(*stayed.front())};
+  Signature outage{.loss = 0, .extra = ExtraOfSlowed(*stayed.front())};
   for (const Trial* trial : stayed) {
     outage.loss = outage.loss && HasLostHealth(*trial) ? std::max(outage.loss, std::optional(LossOf(*trial->health)))
                                                        : std::nullopt;
@@ -61,17 +54,13 @@ Signature SignatureOf(const Trials& stayed, const Background& background) {
 
 Match Compare(const Signature& outage, const Trial& trial, const Background& background) {
   const Outcome outcome = Review(trial, background);
-  // Without health, older releases left an ablation undecided for one stray failure. Their findings keep their lines.
-  if (outcome == Outcome::kUndecided && !trial.knocked_out.empty() && !trial.health && !trial.is_void &&
-      kLeap * kLeap * FailuresPerSecond(trial) < outage.failures_per_second)
-    return Match::kGone;
   if (outcome == Outcome::kNotMade || outcome == Outcome::kUndecided) return Match::kUnknown;
   if (outcome == Outcome::kDown) return outage.counts_crash ? Match::kSame : Match::kOther;
   if (trial.setup.condition.slowed && model::IsHeldTest(trial.setup)) return InHeldTest(outage, trial, outcome);
   // Health under an ablation says nothing about an outage that has its health too.
   if (outcome == Outcome::kRecovered)
     return trial.caveat == model::Caveat::kFellBack && !outage.loss ? Match::kSame : Match::kGone;
-  if (trial.earlier || !trial.health || (outcome == Outcome::kStayed && HasLostHealth(trial))) return Match::kSame;
+  if (!trial.health || (outcome == Outcome::kStayed && HasLostHealth(trial))) return Match::kSame;
   // Only failures are left. Near the capacity any help brings a little health back, so a collapse has to be well gone.
   const bool remains = outage.loss ? (*outage.loss > 0 && kLeap * LossOf(*trial.health) > *outage.loss) ||
                                          HasMostWork(trial, outage.extra)

@@ -19,8 +19,7 @@ struct Signature {
   std::optional<double> loss = {};  // Of health. Absent: the service level is back, and the outage only wastes work.
   std::set<model::Fault> failures = {};  // That keep occurring.
   bool has_work = false;
-  double extra = 0;  // Iterations a second of the slowed loop, beyond the usual ones.
-  double failures_per_second = 0;
+  double extra = 0;       // Iterations a second of the slowed loop, beyond the usual ones.
   int64_t lasted_ns = 0;  // The longest time for which it was observed.
 };
 

@@ -88,7 +88,7 @@ class Test {
   void CountTriggered(const Trial& trial) {
     const bool is_repeat = model::Repeats(trial.role);
     const Match match = Compare(rule_.outage, trial, background_);
-    if (!is_repeat && (trial.earlier || match == Match::kOther)) return;
+    if (!is_repeat && match == Match::kOther) return;
     if (match == Match::kUnknown || match == Match::kOther) series_.why = Told(trial);
     if (match == Match::kUnknown) {
       // Chance decides which of equal members serves a recovery, so the trials may miss the slowed one a few times.
@@ -120,18 +120,16 @@ class Test {
   void CountControl(const Trial& control, const Trials& alike) {
     if (own_.empty()) return;
     const bool is_stale =
-        (control.made_ns < own_.front()->made_ns && control.clock == Clock::kReal && !control.setup.condition.slowed) ||
-        (control.earlier && control.trigger.length_ns < plan_.trigger.length_ns);
-    if (is_stale && (control.IsOlder() || !IsUnhealthy(control))) return;
-    if (control.outcome == Outcome::kNotMade || (control.outcome == Outcome::kUndecided && !control.earlier)) {
+        control.made_ns < own_.front()->made_ns && control.clock == Clock::kReal && !control.setup.condition.slowed;
+    if (is_stale && !IsUnhealthy(control)) return;
+    if (control.outcome == Outcome::kNotMade || control.outcome == Outcome::kUndecided) {
       ++unknown_controls_;
       series_.why = "systems without the trigger give no verdict (" + Told(control) + ")";
       return;
     }
     const bool fails = series_.stayed.empty() ? IsUnhealthy(control) : ShowsToo(control, *series_.stayed.front());
     const auto is_covered = [&](const Trial* one) {
-      return Covers(control.trigger.length_ns, *one) || LastsAsLong(LastedNs(control), *one) ||
-             (control.IsOlder() && SlowsRecovery(control.setup.condition) && one->IsOlder());
+      return Covers(control.trigger.length_ns, *one) || LastsAsLong(LastedNs(control), *one);
     };
     const bool is_as_old = !series_.stayed.empty() && std::ranges::all_of(series_.stayed, is_covered);
     if (!fails && !is_as_old && !std::ranges::all_of(alike, is_covered)) return;
@@ -158,15 +156,12 @@ class Test {
     return rule_.is_backed || (rule_.is_quick && 2 * series_.triggered.down > series_.triggered.of);
   }
 
-  // The instance that first showed the outage was picked for it, so it is no evidence against chance. What an older
-  // release has confirmed keeps its verdict by that release's test.
+  // The instance that first showed the outage was picked for it, so it is no evidence against chance.
   bool IsBeyondChance() const {
-    constexpr double kOlderChance = 0.075, kEvenChance = 0.5;
+    constexpr double kEvenChance = 0.5;
     const Tally &with = series_.triggered, &without = series_.untriggered;
     if (!has_old_control_ || with.down < rule_.stays || without.of - without.down < rule_.controls) return false;
     if (MayStopEarly()) return without.down == 0 && FixedChance(with, without) <= kEvenChance;
-    if (std::ranges::all_of(series_.with, &Trial::IsOlder))
-      return without.down <= std::max(1, without.of / (2 * kFresh)) && FixedChance(with, without) <= kOlderChance;
     return SequentialChance(repeats_, without) <= kErrorRate;
   }
 

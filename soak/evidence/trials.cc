@@ -39,20 +39,16 @@ bool ShareHalf(const std::vector<Fault>& a, const std::vector<Fault>& b) {
 }
 
 bool IsUnhealthy(const Trial& control) {
-  if (control.outcome != Outcome::kStayed && control.outcome != Outcome::kDown) return false;
-  // An earlier release also said "does not come back" of errors alone.
-  if (control.outcome == Outcome::kDown && (!control.earlier || control.persists.empty() || !control.stopped.empty()))
-    return true;
+  if (control.outcome != Outcome::kStayed) return control.outcome == Outcome::kDown;
   if (control.health) return !control.health->back;
   // A held test has many errors of its own, so only the return of its slowed recovery is an outage.
   if (control.setup.condition.slowed && model::IsHeldTest(control.setup)) return FeedsSlowedLoop(control);
   // One that was overloaded before its watch began has neither health nor anything that persists.
-  return !control.earlier && (control.persists.empty() || HasExtraWork(control));
+  return control.persists.empty() || HasExtraWork(control);
 }
 
 // Only the course tells how long a restart or a command took.
 int64_t LastedNs(const Trial& trial) {
-  if (trial.earlier) return 0;  // Those releases watched each role by another rule.
   const int64_t length_ns = trial.trigger.length_ns;
   const model::Course& course = trial.course;
   return trial.watched_ns +

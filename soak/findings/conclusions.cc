@@ -53,7 +53,7 @@ Trials LongestOf(Trials trials) {
 std::vector<model::LogLine> LogOf(const Table& table, const Outage& found) {
   std::vector<model::LogLine> lines;
   AddLines(found.series.stayed, found.series.controls, lines);
-  if (!found.first().IsOlder()) AddLines(LongestOf(found.seen), LongestOf(table.Controls(found.condition)), lines);
+  AddLines(LongestOf(found.seen), LongestOf(table.Controls(found.condition)), lines);
   return lines;
 }
 
@@ -69,10 +69,9 @@ bool IsChoreOfSilentServer(const model::Confirmation& outage, const Fault& fault
 // What most controls show as well comes with time, not with the trigger.
 std::vector<Fault> PersistsOf(const model::Catalogue& catalogue, const Series& series) {
   std::vector<Fault> persists = InMostOfAnyPeer(catalogue, series.stayed, &Trial::persists);
-  const bool earlier = series.stayed.front()->earlier;
   for (const Trial* control : series.controls)
     for (const Fault& fault : control->persists)
-      if (earlier || (!IsWork(fault) && HighestRate(series.stayed, fault) <= kLacks * HighestRate({control}, fault)))
+      if (!IsWork(fault) && HighestRate(series.stayed, fault) <= kLacks * HighestRate({control}, fault))
         std::erase(persists, fault);
   return persists;
 }
@@ -104,13 +103,6 @@ void AddTipping(const Table& table, const Outage& found, model::Confirmation& ou
   outage.health = found.series.stayed.front()->health;
 }
 
-// Releases that tried several triggers in one system counted only the repeats, and a stored finding keeps its numbers.
-// Their trials have no times, and their controls no work.
-bool IsOfUsedSystems(const Series& series) {
-  return !series.stayed.front()->unavailable_ns &&
-         std::ranges::none_of(series.controls.front()->extra, IsWork, &model::ExtraWork::fault);
-}
-
 int64_t WatchedNs(const Outage& found) {
   int64_t longest_ns = 0;
   for (const Trial* trial : found.seen) longest_ns = std::max(longest_ns, trial->watched_ns);
@@ -136,7 +128,7 @@ model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Tabl
                                             : search.missing.empty() ? model::Explanation::kUnexplained
                                                                      : model::Explanation::kOpen,
                              .knock_outs = search.trials,
-                             .earlier = series.stayed.front()->earlier && search.trials == 0,
+
                              .clock = series.stayed.front()->clock,
                              .watched_ns = WatchedNs(found),
                              .stress = series.stayed.front()->stress,
@@ -145,11 +137,6 @@ model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Tabl
                              .has_page_cache = series.stayed.front()->has_page_cache};
   const model::Confirmation measured = outage;
   std::erase_if(outage.persists, [&](const Fault& fault) { return IsChoreOfSilentServer(measured, fault); });
-  if (IsOfUsedSystems(series)) {
-    outage.with = static_cast<int>(series.stayed.size());
-    outage.with_of = static_cast<int>(series.with.size());
-    outage.without_of = static_cast<int>(series.controls.size());
-  }
   if (cascade) outage.prevented_by = one.lines;
   // One that is a line too has both proofs.
   if (!found.amplifiers.found.empty())
@@ -177,7 +164,8 @@ model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Tabl
   AddRates(catalogue, series, one.cured, outage);
   AddTipping(table, found, outage);
   // Work that may only be hidden does not count here. Work at full health is known to start over (judge/suspicion.h).
-  outage.is_metastable = cascade || outage.earlier || !outage.work.empty() || !HasLostHealth(*series.stayed.front()) ||
+  outage.is_metastable = cascade || std::ranges::any_of(outage.persists, IsWork) || !outage.work.empty() ||
+                         !HasLostHealth(*series.stayed.front()) ||
                          std::ranges::any_of(outage.failures, BeginsWork, &model::Rate::fault);
   return outage;
 }
@@ -186,7 +174,7 @@ std::string EndingOf(const Trial& trial) { return trial.note.substr(0, trial.not
 
 // The words of `verify` differ from trial to trial. Those of a lost process name it and its signal.
 bool EndsAlike(const Trial& one, const Trial& other) {
-  return one.outcome != model::Outcome::kDown || one.IsOlder() ||
+  return one.outcome != model::Outcome::kDown ||
          (one.verified.failed == other.verified.failed && (one.verified.failed || EndingOf(one) == EndingOf(other)));
 }
 
@@ -276,8 +264,6 @@ void AddSoak(const model::Catalogue& catalogue, const Table& table, Conclusions&
   for (const Distinct& one : outages.All(catalogue, table, model::Clock::kReal)) {
     const Outage& outage = *one.outage;
     AddSuspicions(table, one, conclusions.suspicions);
-    if (outage.slow != nullptr && outage.slow->IsOlder() && outage.condition.IsNone())
-      conclusions.slow.push_back(*outage.slow);
     if (outage.state == State::kRefuted &&
         (outage.condition.IsNone() ? outage.slow == nullptr || outage.series.triggered.down > 0
                                    : outage.series.triggered.of > kRecoveries))

@@ -19,8 +19,8 @@ Trials SeenIn(const Table& table, const Trials& row, bool has_crashed) {
   const model::Condition& condition = row.front()->setup.condition;
   Trials seen = row;
   std::erase_if(seen, [&](const Trial* trial) {
-    const bool is_open = trial->outcome == Outcome::kUndecided && trial->role == TrialRole::kSweep && !trial->earlier &&
-                         trial->trigger.IsFromOutside();
+    const bool is_open =
+        trial->outcome == Outcome::kUndecided && trial->role == TrialRole::kSweep && trial->trigger.IsFromOutside();
     return trial->role == TrialRole::kKnockOut ||
            !(has_crashed ? trial->outcome == Outcome::kDown : is_open || Stays(*trial, table.Ordinary(condition)));
   });

@@ -161,7 +161,7 @@ class FollowUp {
                (length_ns < kStallNs[0] || !outage_.series.stayed.empty()) && !lengths.contains(2 * length_ns))
         ConfirmAt(2 * length_ns);
     }
-    return IsOlderDamage() ? Step() : StopOf(outage_.series);
+    return StopOf(outage_.series);
   }
 
   // Nothing sustains an outage in which most instances have no more to do than before. Under a stress it may still be a
@@ -235,7 +235,7 @@ class FollowUp {
     Series series{.controls = outage_.series.controls};
     for (const Trial* one : row_) {
       if (one->trigger != shortest || !one->knocked_out.empty()) continue;
-      if (one->clock != outage_.clock || one->earlier || table_.Shows({}, *one) != Match::kSame) return std::nullopt;
+      if (one->clock != outage_.clock || table_.Shows({}, *one) != Match::kSame) return std::nullopt;
       series.stayed.push_back(one);
     }
     if (series.stayed.size() < kFresh) {
@@ -372,8 +372,7 @@ class FollowUp {
 
   // A series begins anew when its soak has turned out to need real time.
   Clock ClockUnderStress() const {
-    const bool is_real = outage_.condition.clock_factor > 1 ||
-                         Has([](const Trial& one) { return model::Repeats(one.role) && one.clock == Clock::kReal; }) ||
+    const bool is_real = Has([](const Trial& one) { return model::Repeats(one.role) && one.clock == Clock::kReal; }) ||
                          !Has([](const Trial& one) { return one.clock == Clock::kSimulated; });
     return is_real ? Clock::kReal : Clock::kSimulated;
   }
@@ -416,13 +415,6 @@ class FollowUp {
   bool HasCrashed() const { return first_.outcome == Outcome::kDown; }
   // Near the edge of a stress many instances collapse by chance, and more stress or a longer trigger tells more.
   bool IsDoubtful() const { return !IsAsConfigured() && MostRecovered(outage_.series); }
-  // Older releases asked only for one repeat of a permanent failure, and what they stored keeps its verdict.
-  bool IsOlderDamage() const {
-    const Series& series = outage_.series;
-    return IsAsConfigured() && !stayed().empty() && stayed().front()->IsOlder() &&
-           stayed().front()->clock == Clock::kReal && std::ranges::none_of(outage_.seen, Works) &&
-           series.answer != Answer::kRefuted && series.untriggered.down == 0;
-  }
   bool IsUnexplained() const { return outage_.search.prevented_by.empty() && outage_.search.missing.empty(); }
   model::Vulnerability Threshold() const {
     return ShrinkStress(table_, outage_.scenario()).vulnerability.value_or(model::Vulnerability());
@@ -475,8 +467,7 @@ class FollowUp {
     if (site == nullptr || !model::HasOutcomes(check.kind) || !ChecksLimit(site->role)) return false;
     const auto is_other = [&](const model::Fault& one) { return one.site == check.site && one != check; };
     return std::ranges::none_of(trials_, [&](const Trial* one) {
-      return one->knocked_out.empty() &&
-             (one->IsOlder() || IsReversed(*one, check) || std::ranges::any_of(one->rose, is_other));
+      return one->knocked_out.empty() && (IsReversed(*one, check) || std::ranges::any_of(one->rose, is_other));
     });
   }
 
@@ -491,13 +482,12 @@ class FollowUp {
   }
 
   // It needs a line if its service level is back, or if its slowed loop has no time for more than its usual work and so
-  // may just keep its backlog. Without hooks its signs have to do. Releases without full windows asked only under stress.
+  // may just keep its backlog. Without hooks its signs have to do.
   bool NeedsLine() const {
     if (std::ranges::any_of(InMostOfAnyPeer(catalogue_, stayed(), &Trial::failures), model::IsActivity)) return false;
     if (IsAsConfigured() && stayed().front()->hides_work) return false;
     if (HasFullWindow() && ShareOfItsWork(*stayed().front())) return true;
-    return (!IsAsConfigured() || HasFullWindow()) &&
-           std::ranges::all_of(stayed(), [](const Trial* one) { return one->health && one->health->back; });
+    return std::ranges::all_of(stayed(), [](const Trial* one) { return one->health && one->health->back; });
   }
 
   const model::Catalogue& catalogue_;

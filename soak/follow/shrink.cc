@@ -46,7 +46,7 @@ Edge Shrink(const Axis& axis) {
       const std::optional<bool> stayed = match <= Match::kGone ? std::optional(match == Match::kSame) : std::nullopt;
       if (*level > 0 && scenario == axis.At(*level)) edge.levels.Add(*level, stayed);
       if (!stayed) continue;
-      model::TriedPoint& point = points[{*level, trial->trigger.length_ns * axis.top().condition.clock_factor}];
+      model::TriedPoint& point = points[{*level, trial->trigger.length_ns}];
       ++(*stayed ? point.stayed : point.recovered);
     }
   }

@@ -149,7 +149,7 @@ class SizeTest {
     }
     for (const Trial* trial : trials) {
       const Match match = Shows(*trial, times);
-      if (match == Match::kSame) continue;  // An earlier release observed it too briefly.
+      if (match == Match::kSame) continue;  // Only a full window shows that it stays down.
       if (match != Match::kGone)
         unknown += trial->caveat == model::Caveat::kIdleStress || trial->is_void ? 1 : kFresh;
       else if (!HasMoreWork(*trial))

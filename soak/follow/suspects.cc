@@ -34,7 +34,7 @@ bool HasSetting(const model::Catalogue& catalogue, const model::Site& site) {
 // Of a suspect that keeps firing.
 Rank RankOf(const Fault& fault, const model::Role& role, const Trial& trial, bool is_failure) {
   const bool reversed = IsReversed(trial, fault);
-  const bool known = reversed || trial.earlier || !model::HasOutcomes(fault.kind);
+  const bool known = reversed || !model::HasOutcomes(fault.kind);
   // Either outcome of a limit may be the one that matters: "full", or "there are attempts left".
   if (ChecksLimit(role) && (is_failure || reversed)) return known ? Rank::kLimit : Rank::kInNewCode;
   if (ChecksTime(role) && is_failure) return known ? Rank::kTimeOut : Rank::kInNewCode;

@@ -98,7 +98,7 @@ void AddRamp(const Measures& measures, const Series& loop, model::Borne& borne) 
   // A system that ended in the middle of a step did not bear it.
   Knee knee = KneeOf(measures, loop, steps).value_or(Knee{steps.back().cost_ns / kCostStep});
   if (const auto queue = KneeOfQueue(measures, loop, steps); queue && queue->cost_ns < knee.cost_ns) knee = *queue;
-  borne.cost_ns = RoundLevel(knee.cost_ns * measures.record().plan.setup.condition.clock_factor);
+  borne.cost_ns = RoundLevel(knee.cost_ns);
   borne.today_ns = EachNs(measures, loop, measures.before());
   borne.bound = knee.bound;
 }

@@ -4,7 +4,7 @@
 //   a record with the role kCapacity => BorneOf()
 //
 // The cost rises until health falls or the loop itself is saturated; a queue that nobody waits for shows only the last.
-// Failures say nothing, because soft time-outs fire far below the capacity. Costs are in real time here. Pure.
+// Failures say nothing, because soft time-outs fire far below the capacity. Pure.
 #pragma once
 
 #include <cstdint>
@@ -24,7 +24,6 @@ int64_t StepNs(const Measures& measures);
 // Absent: the system does not bear the last cost, or no cost tells more.
 std::optional<int64_t> NextCostNs(const Measures& measures);
 
-// Its cost is on the system's own clocks, as that of a condition.
 model::Borne BorneOf(const Measures& measures);
 
 // Whether a system with a steady cost is as healthy, before its trigger, as systems without one.

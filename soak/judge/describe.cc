@@ -60,7 +60,7 @@ bool HasMoreWork(const Measures& measures, const Series& loop, Span span) {
 double ExtraTime(const Measures& measures, const Series& loop, Span late) {
   if (const model::Condition& condition = measures.record().plan.setup.condition; loop.fault == condition.slowed)
     return std::max(0.0, measures.Rate(loop, late) - measures.Usual(loop)) * static_cast<double>(condition.cost_ns) /
-           condition.clock_factor / kSecond;
+           kSecond;
   const double usual = measures.Rate(loop, measures.before()), before = measures.Occupancy(loop, measures.before());
   const double more = std::max(0.0, measures.Occupancy(loop, late) - before);
   const double rate = measures.Rate(loop, late), each = rate > 0 ? measures.Occupancy(loop, late) / rate : 0;
@@ -261,7 +261,7 @@ double StressIn(const Measures& measures) {
   for (auto span = measures.Last(kSweepWatchNs, {0, record.looks.size()}); span && slowed != record.series.end();
        span = measures.Last(kSweepWatchNs, {0, span->begin}))
     most = std::max(most, measures.Rate(*slowed, *span) * static_cast<double>(condition.cost_ns) / kSecond);
-  return std::min(1.0, most / condition.clock_factor);
+  return std::min(1.0, most);
 }
 
 }  // namespace

@@ -34,13 +34,10 @@ int64_t TriggerNs(const Measures& measures) {
                   planned_ns > 0 ? planned_ns : measures.Length({record.trigger_begin, record.trigger_end}));
 }
 
-// The record of an older release has no window, and is judged on what was observed. A back-off whose timer is seen to run
-// is an improvement, so a full window waits for twice its length.
+// A back-off whose timer is seen to run is an improvement, so a full window waits for twice its length.
 model::Window WindowIn(const Measures& measures) {
   model::Window window = measures.record().window;
   const int64_t watched_ns = measures.Length(measures.watch());
-  if (window.horizon_ns == 0)
-    return {std::max(kQuietNs, watched_ns / 3), 0, 0, measures.record().plan.role != TrialRole::kLongWatch};
   if (!window.is_brief && watched_ns >= window.patience_ns && window.patience_ns < window.horizon_ns)
     window.patience_ns = std::clamp(2 * LongestBackOffNs(measures), window.patience_ns, window.horizon_ns);
   return window;
@@ -221,7 +218,7 @@ class Observation {
     const bool is_over = measures_.Length(watch_) >= window_.horizon_ns;
     if (measures_.Length(bad) >= (is_over ? window_.calm_ns : window_.patience_ns) || (is_over && IsInCrashLoop()))
       return Outage();
-    if (!is_over || (bad.begin < bad.end && record_.window.horizon_ns > 0)) return std::nullopt;
+    if (!is_over || bad.begin < bad.end) return std::nullopt;
     if (!KeepsFailing(measures_, watch_)) return Verdict{Outcome::kRecovered};
     return Verdict{measures_.health_gap_ns() == 0 ? Outcome::kStayed : Outcome::kSuspected, "failures keep occurring"};
   }
@@ -403,8 +400,7 @@ model::Trial Judge(const TrialRecord& record) {
   trial.window = record.window;
   const bool is_control = record.plan.role == TrialRole::kControl;
   // A first trial does not follow its suspicion to the horizon.
-  if (!trial.IsOlder() && record.plan.role == TrialRole::kSweep && model::Persists(trial.outcome) &&
-      observation.IsCalm())
+  if (record.plan.role == TrialRole::kSweep && model::Persists(trial.outcome) && observation.IsCalm())
     trial.window.is_brief = true;
   if (trial.health && !model::IsProbe(trial.role) && verdict.outcome != Outcome::kNotMade)
     trial.health->back =

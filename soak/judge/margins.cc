@@ -27,7 +27,6 @@ struct Times {
   Span soon;   // The trigger, and the time in which what it has held up is noticed.
   Span since;  // The trigger and the whole watch.
   int64_t length_ns;
-  double clock_factor;
 };
 
 // All that a record has about one fault.
@@ -45,12 +44,7 @@ Times TimesOf(const Measures& measures) {
       record.plan.trigger.length_ns > 0 ? record.plan.trigger.length_ns : measures.Length(trigger);
   Span soon = trigger;
   while (soon.end < since.end && measures.Length({trigger.end, soon.end}) < std::max(kQuietNs, length_ns)) ++soon.end;
-  return {measures.before(),
-          trigger,
-          soon,
-          since,
-          length_ns,
-          static_cast<double>(record.plan.setup.condition.clock_factor)};
+  return {measures.before(), trigger, soon, since, length_ns};
 }
 
 // The looks of the span in which the comparison was made.
@@ -124,7 +118,7 @@ bool GrowsWithTrigger(const MarginSeries& series, const Times& times, bool is_li
   const size_t end = times.trigger.end;
   const Span at_end{end - std::min(end, kLooksAtEnd), std::min(times.soon.end, end + kLooksAtEnd)};
   return MadeIn(series, at_end, base, approach) == 1 &&
-         (is_limit || IsAsLong(approach, series.is_wait, static_cast<double>(times.length_ns) * times.clock_factor));
+         (is_limit || IsAsLong(approach, series.is_wait, static_cast<double>(times.length_ns)));
 }
 
 // The length of the trigger at which the distance would be 0; 0 when the trigger did not clearly bring it nearer.

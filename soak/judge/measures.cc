@@ -204,10 +204,8 @@ double Measures::HealthNoise(Span span) const {
   return kDeviations * health_deviation_ / std::sqrt(values);
 }
 
-// Older releases stored no share, and excused half.
 double Measures::ExpectedHealth() const {
-  const double absent = record_.absent_share > 0 ? record_.absent_share : kHealthLost;
-  return std::max(0.0, usual_health_) * (1 - record_.lost_with_age) * (record_.taken_away.empty() ? 1 : 1 - absent);
+  return std::max(0.0, usual_health_) * (record_.taken_away.empty() ? 1 : 1 - record_.absent_share);
 }
 
 double Measures::NoiseShare(int64_t length_ns) const {

@@ -95,12 +95,11 @@ Allowance AllowanceOf(const config::Soak& soak, const model::Trigger& trigger) {
 }
 
 Window WindowOf(const TrialPlan& plan, int64_t trigger_ns, const Allowance& allowance, int64_t gap_ns) {
-  const int factor = plan.setup.condition.clock_factor;
   // The dose of a held test outlasts the check that it aims at, so its slowed recovery stands for the longest timeout.
   const int64_t round_ns = model::IsHeldTest(plan.setup) ? plan.setup.condition.recovery_ns : 0;
-  const int64_t timeout_ns = std::max(round_ns, LongestTimeoutNs(allowance.timeout_ns) / factor);
-  const int64_t horizon_ns = std::max(
-      {timeout_ns, kRounds * round_ns, (allowance.horizon_ns > 0 ? allowance.horizon_ns : kHorizonNs) / factor});
+  const int64_t timeout_ns = std::max(round_ns, LongestTimeoutNs(allowance.timeout_ns));
+  const int64_t horizon_ns =
+      std::max({timeout_ns, kRounds * round_ns, allowance.horizon_ns > 0 ? allowance.horizon_ns : kHorizonNs});
   const int64_t pace_ns = PaceNs(plan, trigger_ns);
   Window window = FullWindow(plan, pace_ns, timeout_ns, horizon_ns);
   if (plan.role == TrialRole::kControl)
@@ -114,10 +113,6 @@ Window WindowOf(const TrialPlan& plan, int64_t trigger_ns, const Allowance& allo
   window.patience_ns = std::max({window.patience_ns, window.calm_ns, kSweepWatchNs, 6 * gap_ns});
   window.horizon_ns = std::max(window.horizon_ns, window.patience_ns);
   return window;
-}
-
-bool IsBrief(const model::Trial& trial) {
-  return trial.IsOlder() ? trial.role != TrialRole::kLongWatch : trial.window.is_brief;
 }
 
 bool SlowsRecovery(const model::Condition& condition) {

@@ -26,7 +26,7 @@ model::Window WindowOf(const model::TrialPlan& plan, int64_t trigger_ns, const A
                        int64_t gap_ns = 0);
 
 // Whether the system may only have been slow, for all that this trial shows.
-bool IsBrief(const model::Trial& trial);
+inline bool IsBrief(const model::Trial& trial) { return trial.window.is_brief; }
 
 bool SlowsRecovery(const model::Condition& condition);  // By a device, as search/recoveries.h does.
 

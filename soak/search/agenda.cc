@@ -83,8 +83,7 @@ std::optional<Task> Agenda::Take(const model::SoakSetup* running, int64_t left_n
     task.explores =
         next->is_conditional && (task.plan.role == model::TrialRole::kSweep || model::IsProbe(task.plan.role));
     const model::Condition& condition = task.plan.setup.condition;
-    if (!is_survey && (subject.survey.clock == model::Clock::kReal || condition.clock_factor > 1))
-      task.plan.clock = model::Clock::kReal;
+    if (!is_survey && subject.survey.clock == model::Clock::kReal) task.plan.clock = model::Clock::kReal;
     // In real time a system at a higher rate or scale may need all processors.
     task.alone = task.plan.clock == model::Clock::kReal &&
                  (static_cast<double>(condition.rate) > subject.rate || !condition.scales.empty());

@@ -27,7 +27,7 @@ bool Answers(const Trial* trial, const TrialPlan& scenario) {
 
 // A recovery counts only with the whole calm time: `longest_timeout` may have grown, or the trial only explored.
 bool IsTooShort(const Trial& trial, const Demands& demands) {
-  return trial.outcome == Outcome::kRecovered && trial.role == model::TrialRole::kSweep && !trial.IsOlder() &&
+  return trial.outcome == Outcome::kRecovered && trial.role == model::TrialRole::kSweep &&
          trial.setup.condition.IsNone() && trial.trigger.IsFromOutside() &&
          trial.window.calm_ns < LongestTimeoutNs(demands.longest_timeout_ns);
 }
@@ -103,7 +103,7 @@ std::vector<Required> RequiredOf(const Demands& demands, const Table& table) {
   return required;
 }
 
-// Earlier releases had one list, in which a trigger of minutes was tried in simulated time.
+// A trigger of minutes is too dear for real time, wherever it was seen.
 std::vector<TrialPlan> PlansToTryAgain(const store::Sweep& sweep) {
   std::vector<TrialPlan> plans;
   for (const auto list : {&store::Sweep::again, &store::Sweep::again_simulated})

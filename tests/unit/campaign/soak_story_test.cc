@@ -42,7 +42,7 @@ model::Findings TwoFindings() {
   return findings;
 }
 
-// The rules for an outage that a release without knock-outs confirmed.
+// It has neither ablations nor rates.
 model::Confirmation Outage(const model::Fault& trigger, std::vector<model::Fault> persists) {
   return {.setup = kSetup,
           .trigger = {.fault = trigger, .length_ns = 300'000'000},
@@ -51,13 +51,11 @@ model::Confirmation Outage(const model::Fault& trigger, std::vector<model::Fault
           .without_of = 3,
           .persists = std::move(persists),
           .others = {},
-          .course = {},
-          .earlier = true};
+          .course = {}};
 }
 
 model::Confirmation Explained(const model::Fault& lead, std::vector<model::Fault> persists) {
   model::Confirmation outage = Outage(kApply, std::move(persists));
-  outage.earlier = false;
   outage.prevented_by = {{lead, 0, 3, true}};
   return outage;
 }
@@ -91,6 +89,7 @@ TEST(SoakStoryTest, ACycleThroughTheLineToRepairIsItsEvidence) {
 TEST(SoakStoryTest, ACycleThatMerelyPersistsIsNoEvidence) {
   model::Confirmation open = Explained(kTimeout, {kTimeout, kApply});
   open.prevented_by.clear();
+  open.work = {{kApply}};
   // Another line prevents it; the cycle's loop has no more to do; no knock-out has been made.
   for (const auto& outage :
        {Explained(kGivenUp, {kGivenUp, kTimeout, kApply}), Explained(kTimeout, {kTimeout, kOther}), open}) {

@@ -69,18 +69,16 @@ TEST(ClockChoice, TrialsThatAreComparedHaveOneClock) {
   }
 }
 
-TEST(ClockChoice, AScenarioKeepsItsClockAndFasterClocksNeedRealTime) {
-  for (const auto& [factor, seen, made] : {std::tuple(1, Clock::kReal, Clock::kReal),
-                                           {1, Clock::kSimulated, Clock::kSimulated},
-                                           {10, Clock::kSimulated, Clock::kReal}}) {
-    const TrialPlan plan{.setup = Writers({.clock_factor = factor}), .trigger = Stall(), .clock = seen};
+TEST(ClockChoice, AScenarioKeepsItsClock) {
+  for (const Clock seen : {Clock::kReal, Clock::kSimulated}) {
+    const TrialPlan plan{.setup = Writers(), .trigger = Stall(), .clock = seen};
     const auto scenarios = [&](const model::Catalogue&) { return std::vector<model::Scenario>{{"c-1", plan}}; };
     Agenda agenda({{Writers()}}, {}, {.scenarios = scenarios, .clock = Clock::kSimulated});
     ASSERT_TRUE(agenda.Take(nullptr));
     agenda.Surveyed(Writers(), {.clock = Clock::kSimulated}, {});
     const TrialPlan taken = agenda.Take(nullptr).value_or(Task{}).plan;
     EXPECT_EQ(taken, plan);
-    EXPECT_EQ(taken.clock, made);
+    EXPECT_EQ(taken.clock, seen);
   }
 }
 

@@ -234,7 +234,7 @@ TEST(MarginSummary, EachTimeOutIsToldByItsMostTellingTrialAsConfigured) {
   std::vector trials = {With(6, {near, {Error(2), 0, 1, 3 * kSecond}, far, {Error(4), kUnmeasured, kUnmeasured}}),
                         With(2, {{Error(1), 0.01, 0.2, 11 * kSecond}, soon, {Error(5), 1, 1}}),
                         With(1, {{Error(2), 0, 0.5, kSecond / 2}}), With(9, {{Error(1), 0, 1, 9 * kSecond}})};
-  trials.back().setup.condition.clock_factor = 10;
+  trials.back().setup.condition.rate = 10;
   const model::MarginSummary summary = SummariseMargins(Code(), trials, {});
   const auto seen = [&](const Margin& margin, size_t trial) {
     return model::SeenMargin{margin, trials[trial].setup, trials[trial].trigger};

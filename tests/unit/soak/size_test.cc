@@ -139,7 +139,7 @@ TEST(LargerSize, ASystemThatFailsWithoutTheTriggerShowsNothing) {
   EXPECT_EQ(disk.Check().check.result, SizeResult::kNotPossible);
 }
 
-TEST(LargerSize, ABriefObservationOfAnEarlierReleaseIsRepeated) {
+TEST(LargerSize, ABriefObservationIsRepeated) {
   SlowDisk disk(3 * kMillisecond);
   disk.FindThreshold();
   disk.watches_briefly = true;
