@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "campaign/soaks/earlier_outages.h"
+#include "campaign/soaks/unmeasured_outages.h"
 #include "model/trials/held_test.h"
 #include "soak/evidence/trials.h"
 

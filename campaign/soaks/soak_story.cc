@@ -7,7 +7,7 @@
 #include <set>
 #include <tuple>
 
-#include "campaign/soaks/earlier_outages.h"
+#include "campaign/soaks/unmeasured_outages.h"
 #include "campaign/soaks/put_to_test.h"
 #include "campaign/tuning.h"
 #include "model/disturb/production.h"

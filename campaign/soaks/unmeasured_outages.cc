@@ -1,4 +1,4 @@
-#include "campaign/soaks/earlier_outages.h"
+#include "campaign/soaks/unmeasured_outages.h"
 
 #include <algorithm>
 #include <iterator>

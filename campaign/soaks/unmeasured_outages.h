@@ -1,4 +1,4 @@
-// campaign/soaks/earlier_outages.h — names an outage of which nothing is known but the faults that persist in it.
+// campaign/soaks/unmeasured_outages.h — names an outage of which nothing is known but the faults that persist in it.
 //
 // Such an outage has no line to repair, and no rates. Its id comes from the cycle whose faults all persist in it, or else
 // from its loops. Committed files hold these ids, so the rules must not change. Pure.
