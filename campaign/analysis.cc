@@ -21,9 +21,10 @@
 #include "model/findings/cycle_id.h"
 #include "model/trials/cause.h"
 #include "model/trials/held_test.h"
+#include "runner/system/soak.h"
 #include "runner/tests/session.h"
 #include "soak/survival.h"
-#include "soak/valid_trials.h"
+#include "soak/view.h"
 #include "solver/compatibility.h"
 #include "stitcher/cycles.h"
 #include "stitcher/join.h"
@@ -141,21 +142,21 @@ Result<Analysis> Analyze(const store::Campaign& campaign, const config::Config& 
     store::WriteAnalysis(config.root, key, *known);
   }
   static_cast<store::StoredAnalysis&>(*analysis) = *std::move(known);
-  auto trials = soak::ValidTrials(config, campaign);
-  if (!trials) return std::unexpected(trials.error());
-  analysis->trials = static_cast<size_t>(std::ssize(*trials) -
-                                         std::ranges::count(*trials, model::Outcome::kNotMade, &model::Trial::outcome));
+  auto stored = campaign.ReadTrials();
+  if (!stored) return std::unexpected(stored.error());
+  soak::View view = soak::ViewOf(config, analysis->catalogue, *std::move(stored));
+  analysis->trials = static_cast<size_t>(
+      std::ssize(view.trials) - std::ranges::count(view.trials, model::Outcome::kNotMade, &model::Trial::outcome));
   auto sweeps = store::ReadSweeps(campaign);
   if (!sweeps) return std::unexpected(sweeps.error());
   std::erase_if(*sweeps, [](const store::Sweep& sweep) { return model::IsHeldTest(sweep.setup); });
-  soak::Conclusions conclusions = soak::Conclude(analysis->catalogue, *trials);
-  analysis->findings.survival =
-      soak::SurvivalOf(config.soaks, analysis->catalogue, *trials, conclusions.slow, *sweeps, conclusions.suspicions);
-  soak::ShowUpheld(conclusions.suspicions, *trials);
-  AddSoaks(analysis->catalogue, std::move(conclusions), *trials, analysis->findings, *sweeps);
+  std::vector<model::SoakSetup> setups;
+  for (const config::Soak& soak : config.soaks) std::ranges::move(runner::SetupsOf(soak), std::back_inserter(setups));
+  analysis->findings.survival = soak::SurvivalOf(config.soaks, setups, analysis->catalogue, view, *sweeps);
+  AddSoaks(analysis->catalogue, std::move(view.conclusions), view.trials, analysis->findings, *sweeps);
   stitcher::JoinFindings(analysis->catalogue, analysis->findings);
-  AddWhyPlausible(*trials, *sweeps, analysis->findings);
-  analysis->soak_trials = *std::move(trials);
+  AddWhyPlausible(view.trials, *sweeps, analysis->findings);
+  analysis->soak_trials = std::move(view.trials);
   return analysis;
 }
 

@@ -11,6 +11,7 @@
 #include "model/disturb/production.h"
 #include "model/trials/configured.h"
 #include "model/trials/log_lines.h"
+#include "model/trials/times.h"
 #include "report/formats/json_parts.h"
 #include "report/text/account.h"
 #include "report/text/brief.h"
@@ -37,11 +38,11 @@ std::string TriggerIn(const model::Catalogue& catalogue, const model::SoakSetup&
 }
 
 std::string Slowest(const model::Catalogue& catalogue, std::vector<model::Trial> trials) {
-  std::erase_if(trials, [](const model::Trial& trial) {
-    return !model::IsBack(trial.outcome) || trial.recovery_ns == 0 || trial.trigger.IsNothing() ||
-           !trial.knocked_out.empty() || !model::IsAsConfigured(trial);
+  const auto recovery_ns = [](const model::Trial& trial) { return model::TimesOf(trial).recovery_ns; };
+  std::erase_if(trials, [&](const model::Trial& trial) {
+    return !model::IsBack(trial.outcome) || recovery_ns(trial) == 0 || !trial.knocked_out.empty() ||
+           !model::IsAsConfigured(trial);
   });
-  const auto recovery_ns = [](const model::Trial& trial) { return trial.recovery_ns; };
   std::ranges::sort(trials, std::greater(), recovery_ns);
   std::string text = trials.empty() ? "" : "slowest recoveries:\n";
   for (const model::Trial& trial : std::span(trials).first(std::min(kListed, trials.size())))

@@ -1,7 +1,7 @@
 find_package(Threads REQUIRED)
 csnake_library(soak SOURCES margin_summary.cc obstacles.cc preview.cc session.cc stored.cc survival.cc sweep_log.cc
                             thresholds.cc
-                            tolerance.cc trial_words.cc untried.cc valid_trials.cc
+                            tolerance.cc trial_words.cc untried.cc view.cc
                PUBLIC csnake::model csnake::config csnake::runner csnake::store PRIVATE fmt::fmt Threads::Threads)
 target_sources(csnake_soak PRIVATE run/event_run.cc run/healthy.cc run/jobs.cc run/real_world.cc run/recorder.cc
                                    run/relaying.cc run/spare.cc run/speed.cc run/start.cc run/stopped_load.cc run/survey.cc run/system.cc)
@@ -10,8 +10,7 @@ set(judge judge/borne.cc judge/describe.cc judge/device_knee.cc judge/judge.cc j
 target_sources(csnake_soak PRIVATE ${judge} judge/growth.cc judge/levels.cc judge/load_check.cc judge/window.cc)
 target_sources(csnake_soak PRIVATE evidence/background.cc evidence/chance.cc evidence/compare.cc evidence/confirm.cc
                                    evidence/table.cc evidence/trials.cc)
-target_sources(csnake_soak PRIVATE axes/axis.cc axes/bisection.cc axes/capacity.cc axes/climb.cc axes/cost.cc axes/length.cc
-                                   axes/rate.cc axes/recovery.cc axes/scale.cc)
+target_sources(csnake_soak PRIVATE axes/axis.cc axes/bisection.cc axes/capacity.cc axes/climb.cc axes/stress.cc)
 target_sources(csnake_soak PRIVATE follow/ablations.cc follow/amplifiers.cc follow/follow.cc follow/shrink.cc follow/size.cc
                                    follow/suspects.cc)
 target_sources(csnake_soak PRIVATE findings/conclusions.cc findings/grouping.cc findings/outages.cc findings/work.cc)

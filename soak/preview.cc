@@ -7,7 +7,7 @@
 #include "soak/search/order.h"
 #include "soak/search/search.h"
 #include "soak/trial_words.h"
-#include "soak/valid_trials.h"
+#include "soak/view.h"
 
 namespace csnake::soak {
 

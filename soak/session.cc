@@ -29,7 +29,7 @@
 #include "soak/search/clock_check.h"
 #include "soak/sweep_log.h"
 #include "soak/trial_words.h"
-#include "soak/valid_trials.h"
+#include "soak/view.h"
 
 namespace csnake::soak {
 namespace {
@@ -91,7 +91,7 @@ class Session {
     for (const SoakSetup& setup : setups) agenda_.Require(PlansToTryAgain(log_.SweepOf(setup)));
     for (const SoakSetup& setup : setups)
       for (const auto& [key, row] : agenda_.SearchIn(setup).table().rows())
-        if (key.second.IsNothing()) healthy_.Learn({setup.name, setup.settings, key.first}, row);
+        if (key.second.IsNothing()) healthy_.Learn(row.front()->setup, row);
     for (const model::Trial& trial : stored) newest_ns_ = std::max(newest_ns_, trial.made_ns);
   }
 
@@ -302,16 +302,15 @@ class Session {
     return JudgeExcusedAgain(task.plan.setup);
   }
 
-  // A trial may have been judged before the controls that explain it. Its record then gets their dips and failures, so
-  // that no list shows a healthy system as down.
+  // A trial may have been judged before the controls that explain it. Its record then gets their dips and failures, and
+  // so tells the times of the recovery. A record that ends too soon for that keeps its outcome, and only view.h excuses it.
   Result<void> JudgeExcusedAgain(const SoakSetup& setup) {
     const Table& table = agenda_.SearchIn(setup).table();
+    const Background& background = table.Ordinary(setup.condition);
     for (const auto& [key, row] : table.rows())
       for (const model::Trial* trial : key.first == setup.condition && !key.second.IsNothing() ? row : Trials()) {
-        if (agenda_.IsUnderWay(*trial) || Review(*trial, table.Ordinary(key.first)) == trial->outcome ||
-            !excused_.insert(trial).second)
-          continue;
-        auto again = JudgeWithControls(*trial, healthy_, table.Ordinary(key.first), campaign_);
+        if (agenda_.IsUnderWay(*trial) || Review(*trial, background) == trial->outcome) continue;
+        auto again = WithNewBackground(Reviewed(*trial, background));
         if (!again) {
           Fails(again.error());
           return std::unexpected(again.error());
@@ -319,6 +318,17 @@ class Session {
         agenda_.Replace(*trial, *std::move(again), *sites_.Now());
       }
     return {};
+  }
+
+  Result<model::Trial> WithNewBackground(const model::Trial& reviewed) {
+    auto stored = campaign_.ReadTrialRecord(reviewed);
+    if (!stored) return std::unexpected(stored.error());
+    std::optional<model::TrialRecord>& record = *stored;
+    if (!record) return reviewed;
+    healthy_.Fill(*record);
+    const model::Trial again = Judge(*record);
+    if (again.outcome != reviewed.outcome) return reviewed;
+    return campaign_.WriteTrial(again, &*record).transform([&] { return again; });
   }
 
   void SayOnce(Severity severity, const std::string& text) {
@@ -459,7 +469,6 @@ class Session {
   std::set<SoakSetup> in_real_time_;             // Although simulated time was tried.
   std::map<SoakSetup, std::string> own_clocks_;  // As OwnClocksIn() the stored trials. It never changes.
   std::set<std::string> warned_;
-  std::set<const model::Trial*> excused_;  // They have been judged again.
   std::vector<std::string> notes_;
   std::vector<std::string> cut_off_;  // What systems were doing when they were halted.
   std::optional<model::Error> failed_;

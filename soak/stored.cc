@@ -5,18 +5,15 @@
 #include <algorithm>
 #include <map>
 #include <set>
-#include <string_view>
 #include <utility>
 
 #include "model/runs/activity.h"
 #include "soak/evidence/confirm.h"
-#include "soak/judge/borne.h"
-#include "soak/judge/describe.h"
 #include "soak/judge/judge.h"
 #include "soak/judge/load_check.h"
 #include "soak/margin_summary.h"
 #include "soak/survival.h"
-#include "soak/valid_trials.h"
+#include "soak/view.h"
 
 namespace csnake::soak {
 namespace {
@@ -29,27 +26,6 @@ Result<std::vector<Trial>> OnlyOf(const std::vector<model::SoakSetup>& setups, R
     std::erase_if(*trials,
                   [&](const Trial& trial) { return std::ranges::count(setups, AsConfigured(trial.setup)) == 0; });
   return trials;
-}
-
-constexpr std::string_view kExcused = "controls have the same";
-
-// `trial` with the outcome that its controls leave of it.
-Trial Excused(Trial trial, model::Outcome reviewed, const model::TrialRecord& record) {
-  trial.outcome = reviewed;
-  trial.note = kExcused;
-  trial.extra = Describe(Measures(record), reviewed).extra;
-  if (trial.health) trial.health->back = true;
-  if (reviewed == model::Outcome::kRecovered) trial.persists.clear(), trial.failures.clear(), trial.rates.clear();
-  return trial;
-}
-
-// The record of a trial that was excused may end before there is a verdict on what its controls leave of it.
-Trial JudgedAgainst(const Background& background, const Trial& stored, const model::TrialRecord& record) {
-  Trial again = Judge(record);
-  if (again.trigger.IsNothing() || model::IsProbe(again.role)) return again;
-  if (again.outcome == model::Outcome::kUndecided && stored.note == kExcused) return stored;
-  const model::Outcome reviewed = Review(again, background);
-  return reviewed == again.outcome ? again : Excused(again, reviewed, record);
 }
 
 }  // namespace
@@ -81,16 +57,17 @@ std::vector<std::string> SearchNotes(const Table& table) {
 
 Result<Report> ReportOf(const config::Config& config, const model::Catalogue& catalogue,
                         const std::vector<model::SoakSetup>& setups, const store::Campaign& campaign) {
-  auto trials = OnlyOf(setups, ValidTrials(config, campaign));
-  if (!trials) return std::unexpected(trials.error());
-  Report report{.conclusions = Conclude(catalogue, *trials)};
+  auto stored = OnlyOf(setups, campaign.ReadTrials());
+  if (!stored) return std::unexpected(stored.error());
+  View view = ViewOf(config, catalogue, *std::move(stored));
+  Report report;
   for (const model::SoakSetup& setup : setups) {
-    const Trials some = TrialsOf(*trials, setup);
+    const Trials some = TrialsOf(view.trials, setup);
     if (FailsByItself(some))
       report.notes.push_back(setup.name +
                              ": it fails without any trigger, so its trials say nothing; lower its load, or give it "
                              "the machine alone: csnake soak --fresh --jobs 1");
-    else if (FollowsAnswers(*trials, setup))
+    else if (FollowsAnswers(view.trials, setup))
       report.notes.push_back(setup.name + ": " + std::string(kFollowsAnswers));
     const auto lost = std::ranges::count_if(some, [](const Trial* trial) { return trial->is_void; });
     report.left += static_cast<size_t>(lost);
@@ -101,55 +78,40 @@ Result<Report> ReportOf(const config::Config& config, const model::Catalogue& ca
     std::set<std::string> remarks;
     for (const Trial* trial : some) remarks.insert(trial->remarks.begin(), trial->remarks.end());
     for (const std::string& remark : remarks) report.notes.push_back(setup.name + ": " + remark);
-    for (const std::string& note : report.conclusions.by_chance[setup])
-      report.notes.push_back(setup.name + ": " + note);
+    for (const std::string& note : view.conclusions.by_chance[setup]) report.notes.push_back(setup.name + ": " + note);
     if (!BackgroundOf(some).failures.empty()) report.notes.push_back(setup.name + ": " + std::string(kHasOrdinary));
-    for (const std::string& note : SearchNotes(Table(setup, *trials))) report.notes.push_back(setup.name + ": " + note);
+    for (const std::string& note : SearchNotes(Table(setup, view.trials)))
+      report.notes.push_back(setup.name + ": " + note);
   }
   auto sweeps = store::ReadSweeps(campaign);
   if (!sweeps) return std::unexpected(sweeps.error());
   std::erase_if(*sweeps, [&](const store::Sweep& sweep) { return std::ranges::count(setups, sweep.setup) == 0; });
-  report.margins = SummariseMargins(catalogue, *trials, *sweeps);
-  report.survival =
-      SurvivalOf(config.soaks, catalogue, *trials, report.conclusions.slow, *sweeps, report.conclusions.suspicions);
-  report.trials = *std::move(trials);
+  report.margins = SummariseMargins(catalogue, view.trials, *sweeps);
+  report.survival = SurvivalOf(config.soaks, setups, catalogue, view, *sweeps);
+  report.conclusions = std::move(view.conclusions);
+  report.trials = std::move(view.trials);
   return report;
 }
 
-Result<Trial> JudgeWithControls(const Trial& trial, const Healthy& healthy, const Background& background,
-                                store::Campaign& campaign) {
-  auto stored = campaign.ReadTrialRecord(trial);
+Result<JudgedAgain> JudgeAgain(const config::Config& config, const std::vector<model::SoakSetup>& setups,
+                               store::Campaign& campaign) {
+  const auto stored = OnlyOf(setups, campaign.ReadTrials());
   if (!stored) return std::unexpected(stored.error());
-  std::optional<model::TrialRecord>& record = *stored;
-  if (!record) return trial;
-  healthy.Fill(*record);
-  const model::Outcome reviewed = Review(trial, background);
-  Trial again = Judge(*record);
-  // The record may end in a dip that only just counts, and it cannot be observed any longer.
-  if (again.outcome != reviewed) again = Excused(trial, reviewed, *record);
-  if (const auto good = campaign.WriteTrial(again, &*record); !good) return std::unexpected(good.error());
-  return again;
-}
-
-Result<JudgedAgain> JudgeAgain(const std::vector<model::SoakSetup>& setups, store::Campaign& campaign) {
-  auto trials = OnlyOf(setups, campaign.ReadTrials());
-  if (!trials) return std::unexpected(trials.error());
-  // The controls come first, because the others are compared with them.
-  std::ranges::stable_partition(*trials, &model::Trigger::IsNothing, &Trial::trigger);
-  std::map<model::SoakSetup, Trials> controls;
+  const auto before = ValidTrials(config, campaign);
+  if (!before) return std::unexpected(before.error());
   JudgedAgain judged;
-  for (Trial& trial : *trials) {
-    const auto stored = campaign.ReadTrialRecord(trial);
-    if (!stored) return std::unexpected(stored.error());
-    if (const std::optional<model::TrialRecord>& record = *stored) {
-      Trial again = JudgedAgainst(BackgroundOf(controls[trial.setup]), trial, *record);
-      ++judged.trials;
-      judged.changed += again.outcome != trial.outcome ? 1 : 0;
-      trial = std::move(again);
-      if (auto good = campaign.WriteTrial(trial); !good) return std::unexpected(good.error());
-    }
-    if (trial.role == model::TrialRole::kControl) controls[trial.setup].push_back(&trial);
+  for (const Trial& trial : *stored) {
+    const auto record = campaign.ReadTrialRecord(trial);
+    if (!record) return std::unexpected(record.error());
+    if (!record->has_value()) continue;
+    ++judged.trials;
+    if (const auto good = campaign.WriteTrial(Judge(record->value())); !good) return std::unexpected(good.error());
   }
+  const auto after = ValidTrials(config, campaign);
+  if (!after) return std::unexpected(after.error());
+  std::set<std::pair<model::TrialPlan, model::Outcome>> shown;
+  for (const Trial& trial : *before) shown.emplace(model::PlanOf(trial), trial.outcome);
+  for (const Trial& trial : *after) judged.changed += shown.contains({model::PlanOf(trial), trial.outcome}) ? 0 : 1;
   return judged;
 }
 

@@ -11,7 +11,6 @@
 #include "model/trials/survival.h"
 #include "soak/evidence/table.h"
 #include "soak/findings/conclusions.h"
-#include "soak/run/healthy.h"
 #include "store/campaign/campaign.h"
 
 namespace csnake::soak {
@@ -38,18 +37,14 @@ std::vector<std::string> SearchNotes(const Table& table);
 model::Result<Report> ReportOf(const config::Config& config, const model::Catalogue& catalogue,
                                const std::vector<model::SoakSetup>& setups, const store::Campaign& campaign);
 
-// Stores `trial` anew, since `background` explains it. `healthy` has learnt that background.
-// Errors: those of the store.
-model::Result<model::Trial> JudgeWithControls(const model::Trial& trial, const Healthy& healthy,
-                                              const Background& background, store::Campaign& campaign);
-
 struct JudgedAgain {
   size_t trials = 0;   // That have a record.
-  size_t changed = 0;  // Of these: they have another outcome.
+  size_t changed = 0;  // Of these: they are shown with another outcome.
 };
 
-// Judges the record of every stored trial of `setups` by the present rules and against its controls, and stores the result.
+// Judges the record of every stored trial of `setups` by the present rules, and stores the result.
 // Errors: those of the store.
-model::Result<JudgedAgain> JudgeAgain(const std::vector<model::SoakSetup>& setups, store::Campaign& campaign);
+model::Result<JudgedAgain> JudgeAgain(const config::Config& config, const std::vector<model::SoakSetup>& setups,
+                                      store::Campaign& campaign);
 
 }  // namespace csnake::soak

@@ -4,18 +4,16 @@
 #include <cmath>
 #include <functional>
 #include <iterator>
-#include <map>
-#include <set>
 #include <string>
 #include <utility>
 
 #include "config/soaks/find_event.h"
 #include "config/soaks/victims.h"
 #include "model/runs/activity.h"
-#include "runner/system/soak.h"
+#include "model/trials/held_test.h"
+#include "soak/axes/capacity.h"
 #include "soak/evidence/table.h"
 #include "soak/margin_summary.h"
-#include "soak/search/loads.h"
 #include "soak/tolerance.h"
 #include "soak/tuning.h"
 #include "soak/untried.h"
@@ -29,34 +27,23 @@ using model::Trial;
 
 constexpr size_t kNearest = 3;
 
-// At the soak's own rate and scales, the lowest cost first.
-std::set<model::Condition> CostsIn(const Table& table, const model::Fault& activity) {
-  std::set<model::Condition> costs;
-  for (const auto& [key, row] : table.Slowing({.slowed = activity}))
-    if (key.first.scales.empty()) costs.insert(key.first);
-  return costs;
+model::ScaleSurvival OfScale(const Table& table, const std::string& scale, int64_t today) {
+  std::vector<std::pair<int64_t, model::Condition>> values;
+  for (const int64_t value : ValuesIn(table.rows(), scale)) values.emplace_back(value, AtScale(scale, value));
+  auto [tolerance, survived, failed, overloaded] = LadderOf(table, values);
+  if (const int64_t probed = CapacityOf(table, scale).fails; probed > 0 && (overloaded == 0 || probed < overloaded))
+    overloaded = probed;
+  return {scale, today, tolerance, survived, failed, overloaded};
 }
 
+// At the soak's own rate and scales.
 void AddDevice(const Table& table, const model::Fault& activity, model::ServerSurvival& server) {
-  model::Strained strained{activity};
-  int64_t overloaded_ns = 0;
-  for (const model::Condition& cost : CostsIn(table, activity)) {
-    if (table.IsOverloaded(cost)) {
-      if (overloaded_ns == 0) overloaded_ns = cost.cost_ns;
-      continue;
-    }
-    if (strained.tolerance.failed) continue;
-    const bool has_collapse = strained.tolerance.survived && strained.tolerance.survived->stayed > 0;
-    const auto [survived, failed] = ToleranceOf(table, cost, std::not_fn(&model::Trigger::IsNothing));
-    if (failed) {
-      strained.tolerance.failed = failed;
-      strained.failed_ns = cost.cost_ns;
-    } else if (survived && !has_collapse) {  // A slower device must not hide it.
-      strained.tolerance.survived = survived;
-      strained.survived_ns = cost.cost_ns;
-    }
-  }
-  if (strained.tolerance != model::Tolerance()) server.strained.push_back(std::move(strained));
+  std::vector<std::pair<int64_t, model::Condition>> costs;
+  for (const auto& [key, row] : table.Slowing({.slowed = activity}))
+    if (key.first.scales.empty() && (costs.empty() || costs.back().second != key.first))
+      costs.emplace_back(key.first.cost_ns, key.first);
+  const auto [tolerance, survived_ns, failed_ns, overloaded_ns] = LadderOf(table, costs);
+  if (tolerance != model::Tolerance()) server.strained.push_back({activity, tolerance, survived_ns, failed_ns});
   const Trials& ramps = table.Probes({}, {.fault = activity});
   if (ramps.empty() || ramps.back()->outcome == Outcome::kNotMade) return;
   if (const model::Borne borne = ramps.back()->borne.value_or(model::Borne()); borne.cost_ns > 0)
@@ -158,44 +145,43 @@ Seen SeenIn(std::span<const store::Sweep> sweeps, const model::SoakSetup& setup)
 
 }  // namespace
 
-std::vector<model::Survival> SurvivalOf(std::span<const config::Soak> soaks, const model::Catalogue& catalogue,
-                                        std::span<const Trial> trials, std::span<const Trial> slow,
-                                        std::span<const store::Sweep> sweeps, const Suspicions& suspicions) {
-  std::map<model::SoakSetup, std::vector<Trial>> trials_of;
-  for (const Trial& trial : trials) trials_of[AsConfigured(trial.setup)].push_back(trial);
+std::vector<model::Survival> SurvivalOf(std::span<const config::Soak> soaks, std::span<const model::SoakSetup> setups,
+                                        const model::Catalogue& catalogue, const View& view,
+                                        std::span<const store::Sweep> sweeps) {
   std::vector<model::Survival> all;
-  for (const config::Soak& soak : soaks) {
-    for (const model::SoakSetup& setup : runner::SetupsOf(soak)) {
-      const auto own = trials_of.find(setup);
-      if (own == trials_of.end()) continue;
-      Table table(setup, own->second);
-      table.suspicions = suspicions;
-      model::Survival& one = all.emplace_back(model::Survival{.setup = setup, .rate = std::llround(soak.rate)});
-      for (const std::string& name : ServersOf(soak)) one.servers.push_back(OfServer(soak, table, name));
-      if (auto every = OfServer(soak, table, std::string(model::kAllServers));
-          !every.slowest.empty() || !every.strained.empty())
-        one.servers.push_back(std::move(every));
-      one.stall = ToleranceOf(table, {}, [](const model::Trigger& trigger) {
-        return trigger.fault && trigger.fault->kind == model::Kind::kDelay;
-      });
-      for (const config::SoakEvent& event : config::AllEventsOf(soak))
-        if (!config::IsSearched(soak, {.event = event.name}) || !table.Row({}, {.event = event.name}).empty())
-          one.by_event.push_back(OfEvent(soak, table, event));
-      AddResults(soak, table, one);
-      const Capacity capacity = CapacityOf(table);
-      one.capacity = capacity.rate;
-      one.bound = capacity.bound;
-      one.is_capacity_final = !capacity.missing;
-      for (const auto& [name, today] : soak.scales) one.scales.push_back(SurvivalAt(table, name, today));
-      one.nearest = SummariseMargins(catalogue, own->second, {}).nearest;
-      one.nearest.resize(std::min(kNearest, one.nearest.size()));
-      for (const Trial& trial : slow)
-        if (trial.setup == setup && trial.recovery_ns > kLeastDrainNs)
-          one.slow.push_back({trial.trigger, trial.recovery_ns});
-      std::ranges::stable_sort(one.slow, std::greater(), &Aftermath::lasted_ns);
-      AddProgress(soak, table, own->second, sweeps, one);
-      one.untried = NotTried(soak, SeenIn(sweeps, setup), table, one);
-    }
+  for (const model::SoakSetup& setup : setups) {
+    std::vector<Trial> own;
+    std::ranges::copy_if(view.trials, std::back_inserter(own),
+                         [&](const Trial& trial) { return AsConfigured(trial.setup) == setup; });
+    if (own.empty() || model::IsHeldTest(setup)) continue;
+    const config::Soak& soak = *std::ranges::find(soaks, setup.name, &config::Soak::name);
+    Table table(setup, own);
+    table.open_suspicions = view.conclusions.suspicions.open;
+    model::Survival& one = all.emplace_back(model::Survival{.setup = setup, .rate = std::llround(soak.rate)});
+    for (const std::string& name : ServersOf(soak)) one.servers.push_back(OfServer(soak, table, name));
+    if (auto every = OfServer(soak, table, std::string(model::kAllServers));
+        !every.slowest.empty() || !every.strained.empty())
+      one.servers.push_back(std::move(every));
+    one.stall = ToleranceOf(table, {}, [](const model::Trigger& trigger) {
+      return trigger.fault && trigger.fault->kind == model::Kind::kDelay;
+    });
+    for (const config::SoakEvent& event : config::AllEventsOf(soak))
+      if (!config::IsSearched(soak, {.event = event.name}) || !table.Row({}, {.event = event.name}).empty())
+        one.by_event.push_back(OfEvent(soak, table, event));
+    AddResults(soak, table, one);
+    const Capacity capacity = CapacityOf(table);
+    one.capacity = capacity.rate;
+    one.bound = capacity.bound;
+    one.is_capacity_final = !capacity.missing;
+    for (const auto& [name, today] : soak.scales) one.scales.push_back(OfScale(table, name, today));
+    one.nearest = SummariseMargins(catalogue, own, {}).nearest;
+    one.nearest.resize(std::min(kNearest, one.nearest.size()));
+    for (const Trial& trial : view.conclusions.slow)
+      if (trial.setup == setup && trial.recovery_ns > kLeastDrainNs)
+        one.slow.push_back({trial.trigger, trial.recovery_ns});
+    std::ranges::stable_sort(one.slow, std::greater(), &Aftermath::lasted_ns);
+    AddProgress(soak, table, own, sweeps, one);
+    one.untried = NotTried(soak, SeenIn(sweeps, setup), table, one);
   }
   return all;
 }

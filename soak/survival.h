@@ -11,14 +11,14 @@
 #include "config/config.h"
 #include "model/code/site.h"
 #include "model/trials/survival.h"
-#include "soak/evidence/trials.h"
+#include "soak/view.h"
 #include "store/campaign/sweeps.h"
 
 namespace csnake::soak {
 
-// One for each setup that has trials, in the order of `soaks`. `slow`: as Conclusions::slow.
-std::vector<model::Survival> SurvivalOf(std::span<const config::Soak> soaks, const model::Catalogue& catalogue,
-                                        std::span<const model::Trial> trials, std::span<const model::Trial> slow,
-                                        std::span<const store::Sweep> sweeps, const Suspicions& suspicions);
+// One for each of `setups` that has trials. They belong to `soaks`, or are held tests, which are left out.
+std::vector<model::Survival> SurvivalOf(std::span<const config::Soak> soaks, std::span<const model::SoakSetup> setups,
+                                        const model::Catalogue& catalogue, const View& view,
+                                        std::span<const store::Sweep> sweeps);
 
 }  // namespace csnake::soak

@@ -7,7 +7,7 @@
 #include <span>
 #include <utility>
 
-#include "soak/axes/axis.h"
+#include "model/trials/times.h"
 
 namespace csnake::soak {
 namespace {
@@ -16,20 +16,8 @@ using model::Aftermath;
 using model::Outcome;
 using model::Trial;
 
-// A suspicion counts only once it belongs to a finding.
-bool IsDown(const Table& table, const Trial& trial) {
-  const Outcome outcome = Review(trial, table.Ordinary(trial.setup.condition));
-  const bool is_suspicion = outcome == Outcome::kSuspected;
-  return outcome == Outcome::kDown ||
-         (model::Persists(outcome) && (!is_suspicion || table.suspicions.upheld.contains(model::PlanOf(trial))));
-}
-
-// A restart has no length of its own: it lasts until the server is ready, and only then the watch begins.
-int64_t WholeNs(const Trial& trial) {
-  const int64_t all_ns = trial.clock == model::Clock::kSimulated ? trial.simulated_ns : trial.real_ns;
-  return std::max({std::max(trial.trigger.length_ns, all_ns - trial.watched_ns) + trial.recovery_ns,
-                   trial.unavailable_ns.value_or(0), trial.back_ns.value_or(0)});
-}
+// view.h has made an outage of each suspicion that belongs to a finding.
+bool IsDown(const Trial* trial) { return trial->outcome == Outcome::kStayed || trial->outcome == Outcome::kDown; }
 
 void KeepSlowest(const Aftermath& one, Aftermath& slowest) {
   if (one.lasted_ns > slowest.lasted_ns) slowest.trigger = one.trigger;
@@ -47,17 +35,6 @@ bool EndedTooSoon(const Trial& trial, int64_t recovery_ns) {
          trial.watched_ns < (trial.role == model::TrialRole::kSweep ? 2 : 1) * recovery_ns;
 }
 
-bool HasRecovered(const Table& table, const Trial& trial) {
-  return trial.outcome == Outcome::kRecovered || (model::Persists(trial.outcome) && !IsDown(table, trial));
-}
-
-model::RecoveryTimes TimesOf(const Trial& trial) {
-  const int64_t length_ns = trial.trigger.length_ns;
-  return {trial.unavailable_ns,
-          length_ns > 0 ? std::max({trial.recovery_ns, HealedNs(trial), trial.back_ns.value_or(0) - length_ns})
-                        : WholeNs(trial)};
-}
-
 // A shorter fault may just have ended before the failover began, so the longest one decides.
 void MarkNoFailover(std::span<model::EventResult> results) {
   for (model::EventResult& result : results | std::views::reverse) {
@@ -73,9 +50,9 @@ void MarkNoFailover(std::span<model::EventResult> results) {
 std::pair<Aftermath, Aftermath> OfOneLength(const Table& table, const Trials& trials) {
   Aftermath up{trials.front()->trigger}, down = up;
   for (const Trial* trial : trials)
-    if (HasRecovered(table, *trial)) {
+    if (model::IsBack(trial->outcome)) {
       ++up.of;
-      up.suspicions += table.suspicions.open.contains(model::PlanOf(*trial)) ? 1 : 0;
+      up.suspicions += table.open_suspicions.contains(model::PlanOf(*trial)) ? 1 : 0;
       KeepSlowest({.trigger = trial->trigger,
                    .lasted_ns = std::max(trial->recovery_ns, HealedNs(*trial)),
                    .whole_ns = WholeNs(*trial),
@@ -84,7 +61,7 @@ std::pair<Aftermath, Aftermath> OfOneLength(const Table& table, const Trials& tr
                   up);
     }
   for (const Trial* trial : trials)
-    if (IsDown(table, *trial) && !EndedTooSoon(*trial, up.lasted_ns)) {
+    if (IsDown(trial) && !EndedTooSoon(*trial, up.lasted_ns)) {
       ++down.stayed;
       down.lasted_ns = std::max(down.lasted_ns, trial->watched_ns);
     }
@@ -129,6 +106,27 @@ model::Tolerance ToleranceOf(const Table& table, const model::Condition& conditi
   return {survived};
 }
 
+Ladder LadderOf(const Table& table, const std::vector<std::pair<int64_t, model::Condition>>& levels) {
+  Ladder ladder;
+  for (const auto& [level, condition] : levels) {
+    if (table.IsOverloaded(condition)) {
+      if (ladder.overloaded == 0) ladder.overloaded = level;
+      continue;
+    }
+    if (ladder.tolerance.failed) continue;
+    const bool has_collapse = ladder.tolerance.survived && ladder.tolerance.survived->stayed > 0;
+    const auto [survived, failed] = ToleranceOf(table, condition, std::not_fn(&model::Trigger::IsNothing));
+    if (failed) {
+      ladder.tolerance.failed = failed;
+      ladder.failed = level;
+    } else if (survived && !has_collapse) {  // A higher level must not hide it.
+      ladder.tolerance.survived = survived;
+      ladder.survived = level;
+    }
+  }
+  return ladder;
+}
+
 std::vector<model::EventResult> ResultsOf(const Table& table, const model::Trigger& trigger) {
   std::map<int64_t, Trials> by_length;
   for (const Trial* trial : table.Row({}, trigger))
@@ -144,13 +142,13 @@ std::vector<model::EventResult> ResultsOf(const Table& table, const model::Trigg
                                                                          .stayed_down = down.stayed - permanent,
                                                                          .failed_permanently = permanent});
     for (const Trial* trial : trials) {
-      if (!HasRecovered(table, *trial)) continue;
+      if (!model::IsBack(trial->outcome)) continue;
       const model::RecoveryTimes& times = result.instances.emplace_back(TimesOf(*trial));
       if (result.verify_note.empty()) result.verify_note = trial->verified.note;
       result.downtime_ns = std::max(result.downtime_ns, times.downtime_ns);
       result.recovery_ns = std::max(result.recovery_ns, times.recovery_ns);
     }
-    std::ranges::stable_partition(trials, [&](const Trial* trial) { return IsDown(table, *trial); });
+    std::ranges::stable_partition(trials, IsDown);
     for (const Trial* trial : trials) result.trials.push_back(model::PlanOf(*trial));
   }
   if (!trigger.fault) MarkNoFailover(results);

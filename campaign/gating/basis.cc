@@ -20,7 +20,7 @@
 #include "soak/judge/load_check.h"
 #include "soak/search/required.h"
 #include "soak/tuning.h"
-#include "soak/valid_trials.h"
+#include "soak/view.h"
 #include "store/spool/losses.h"
 
 namespace csnake::campaign {

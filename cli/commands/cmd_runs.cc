@@ -10,7 +10,7 @@
 #include "report/text/condition.h"
 #include "report/text/story.h"
 #include "report/text/trials.h"
-#include "soak/findings/conclusions.h"
+#include "soak/view.h"
 #include "store/campaign/campaign.h"
 
 namespace csnake::cli {
@@ -58,23 +58,24 @@ class RunsCommand final : public Command {
     pattern_ = *pattern;
     const auto campaign = store::Campaign::Open(config->root, store::OpenMode::kRead);
     if (!campaign) return Report(campaign.error());
-    const auto listed = trial_.empty() ? List(globals, **campaign) : ShowTrial(globals, **campaign);
+    const auto listed = trial_.empty() ? List(globals, *config, **campaign) : ShowTrial(globals, *config, **campaign);
     return listed ? kPass : Report(listed.error());
   }
 
  private:
-  static Result<std::vector<model::Trial>> ReadTrials(const store::Campaign& campaign,
+  static Result<std::vector<model::Trial>> ReadTrials(const config::Config& config, const store::Campaign& campaign,
                                                       const model::Catalogue& catalogue) {
-    auto trials = campaign.ReadTrials();
-    if (trials && std::ranges::any_of(*trials, model::HasSuspicion))
-      soak::ShowUpheld(soak::Conclude(catalogue, *trials).suspicions, *trials);
-    return trials;
+    auto stored = campaign.ReadTrials();
+    if (!stored) return stored;
+    soak::View view = soak::ViewOf(config, catalogue, *std::move(stored));
+    std::ranges::move(view.set_aside, std::back_inserter(view.trials));
+    return std::move(view.trials);
   }
 
-  Result<void> ShowTrial(const Globals& globals, const store::Campaign& campaign) const {
+  Result<void> ShowTrial(const Globals& globals, const config::Config& config, const store::Campaign& campaign) const {
     const auto catalogue = campaign.ReadCatalogue();
     if (!catalogue) return std::unexpected(catalogue.error());
-    auto trials = ReadTrials(campaign, *catalogue);
+    auto trials = ReadTrials(config, campaign, *catalogue);
     if (!trials) return std::unexpected(trials.error());
     std::erase_if(*trials, [&](const model::Trial& trial) { return !report::IdOf(trial).starts_with(trial_); });
     if (trials->empty())
@@ -98,7 +99,7 @@ class RunsCommand final : public Command {
     return text;
   }
 
-  Result<void> List(const Globals& globals, const store::Campaign& campaign) const {
+  Result<void> List(const Globals& globals, const config::Config& config, const store::Campaign& campaign) const {
     const auto catalogue = campaign.ReadCatalogue();
     if (!catalogue) return std::unexpected(catalogue.error());
     const auto workloads = campaign.ReadWorkloads();
@@ -121,7 +122,7 @@ class RunsCommand final : public Command {
       if (!read) return read;
       if (!good) return good;
     }
-    auto trials = ReadTrials(campaign, *catalogue);
+    auto trials = ReadTrials(config, campaign, *catalogue);
     if (!trials) return std::unexpected(trials.error());
     std::erase_if(*trials, [&](const model::Trial& trial) {
       const bool well = model::IsProbe(trial.role) ? trial.outcome != model::Outcome::kNotMade

@@ -149,7 +149,7 @@ class SoakCommand final : public Command {
   int JudgeAgain(const Globals& globals, const config::Config& config, store::Campaign& campaign) const {
     const auto setups = campaign::ChosenSetups(config, options_.soaks);
     if (!setups) return Report(setups.error());
-    const auto judged = soak::JudgeAgain(*setups, campaign);
+    const auto judged = soak::JudgeAgain(config, *setups, campaign);
     if (!judged) return Report(judged.error());
     if (judged->trials == 0)
       return Report({model::Code::kNothingToTest, "no stored trial has a record; `csnake soak` makes some"});

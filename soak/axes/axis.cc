@@ -1,29 +1,49 @@
 #include "soak/axes/axis.h"
 
-#include <algorithm>
-
-#include "soak/axes/capacity.h"
-
 namespace csnake::soak {
 
-std::unique_ptr<Axis> StressAxis(const Table& table, const Scenario& top) {
-  const model::Condition& condition = top.condition;
-  if (condition.slowed) return condition.recovery_ns > 0 ? RecoveryAxis(table, top) : CostAxis(table, top);
-  if (!condition.scales.empty()) return ScaleAxis(table, top, CapacityOf(table, condition.scales.begin()->first).today);
-  return RateAxis(table, top, CapacityOf(table).today);
+std::optional<int64_t> Axis::LevelOf(const Scenario& scenario) const {
+  const model::Condition& condition = scenario.condition;
+  int64_t level = today;
+  switch (knob) {
+    case Knob::kLength:
+      level = scenario.trigger.length_ns;
+      break;
+    case Knob::kRate:
+      if (condition.rate > 0) level = condition.rate;
+      break;
+    case Knob::kCost:
+      if (condition == model::Condition{.rate = top.condition.rate}) return 0;
+      level = condition.cost_ns;
+      break;
+    case Knob::kScale:
+      if (const auto value = condition.scales.find(top.condition.scales.begin()->first);
+          value != condition.scales.end())
+        level = value->second;
+      break;
+  }
+  return At(level).condition == condition ? std::optional(level) : std::nullopt;
 }
 
-std::optional<int64_t> RecoveryBelowNs(const Axis& axis, const model::Trial& trial) {
-  if (!SameTrigger(trial.trigger, axis.top().trigger) || !trial.knocked_out.empty() ||
-      axis.table().Shows(axis.table().OutageOf(axis.top()), trial) != Match::kGone)
-    return std::nullopt;
-  return trial.outcome == model::Outcome::kRecovered || HealedNs(trial) > 0 ? std::optional(HealedNs(trial))
-                                                                            : std::nullopt;
-}
-
-int64_t HealedNs(const model::Trial& trial) {
-  if (trial.outcome == model::Outcome::kRecovered) return trial.recovery_ns;
-  return std::max(trial.back_ns.value_or(0), trial.unavailable_ns.value_or(0)) - trial.trigger.length_ns;
+Scenario Axis::At(int64_t level) const {
+  Scenario scenario = top;
+  model::Condition& condition = scenario.condition;
+  switch (knob) {
+    case Knob::kLength:
+      scenario.trigger.length_ns = level;
+      break;
+    case Knob::kRate:
+      condition.rate = level == today ? 0 : level;
+      break;
+    case Knob::kCost:
+      condition.cost_ns = level;
+      break;
+    case Knob::kScale:
+      condition.scales.begin()->second = level;
+      if (level == today) condition.scales.erase(condition.scales.begin());
+      break;
+  }
+  return scenario;
 }
 
 }  // namespace csnake::soak

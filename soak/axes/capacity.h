@@ -5,12 +5,11 @@
 // Only health tells the capacity. An overloaded system may stay down, so no instance is tried at two levels. Pure.
 #pragma once
 
-#include <functional>
 #include <optional>
 #include <set>
 #include <string>
 
-#include "soak/axes/axis.h"
+#include "soak/evidence/table.h"
 
 namespace csnake::soak {
 
@@ -25,15 +24,9 @@ struct Capacity {
 Capacity CapacityOf(const Table& table);  // Of the rate.
 // Its `rate` is a value of that scale. It is empty before the first probe, which names today's value.
 Capacity CapacityOf(const Table& table, const std::string& scale);
-// Along `axis`, from `today` up to so many `times` that. `bound_of` has no value for a probe that passed.
-Capacity CapacityAlong(const Axis& axis, int64_t today, int64_t times,
-                       const std::function<std::optional<model::Bound>(const model::Trial&)>& bound_of);
 
 inline model::Condition AtScale(const std::string& scale, int64_t value) { return {.scales = {{scale, value}}}; }
 // The values of `scale` at which nothing else differs from the soak as configured.
 std::set<int64_t> ValuesIn(const Table::Rows& rows, const std::string& scale);
-
-// A load that reports after so many rounds of its own, and not by the clock, prints the full rate however late it is.
-bool ReportsLate(const model::Borne& probe, const model::Borne& base);
 
 }  // namespace csnake::soak

@@ -15,13 +15,11 @@ bool IsBeyondEdge(const model::Trial& trial) {
 
 }  // namespace
 
-std::optional<Rung> Climb(const Axis& axis, int64_t capacity,
+std::optional<Rung> Climb(const Table& table, const Axis& axis, int64_t capacity,
                           const std::function<std::vector<int64_t>(double)>& rungs_of) {
-  const Table& table = axis.table();
-  const auto& [condition, trigger] = axis.top();
+  const auto& [condition, trigger] = axis.top;
   auto borne = static_cast<double>(capacity);
-  int64_t holds = capacity / kDeepest, fails = INT64_MAX;
-  if (!condition.slowed) holds = axis.LevelOf({}).value_or(0);
+  int64_t holds = condition.slowed ? capacity / kDeepest : axis.today, fails = INT64_MAX;
   int survived = 0;
   for (const auto& [key, row] : condition.slowed ? table.Slowing(condition) : Table::Range(table.rows())) {
     const int64_t level = axis.LevelOf({key.first}).value_or(0);

@@ -18,7 +18,7 @@ struct Rung {
 };
 
 // `rungs_of` gives rising levels for a capacity. Absent: the trigger has led to an outage, or no rung is left.
-std::optional<Rung> Climb(const Axis& axis, int64_t capacity,
+std::optional<Rung> Climb(const Table& table, const Axis& axis, int64_t capacity,
                           const std::function<std::vector<int64_t>(double)>& rungs_of);
 
 }  // namespace csnake::soak

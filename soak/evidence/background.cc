@@ -89,4 +89,14 @@ Outcome Review(const Trial& trial, const Background& background) {
   return has_failures ? Outcome::kSuspected : Outcome::kRecovered;
 }
 
+Trial Reviewed(Trial trial, const Background& background) {
+  const Outcome outcome = Review(trial, background);
+  if (outcome == trial.outcome) return trial;
+  trial.outcome = outcome;
+  trial.note = "controls have the same";
+  if (trial.health) trial.health->back = true;
+  if (outcome == Outcome::kRecovered) trial.persists.clear(), trial.failures.clear(), trial.rates.clear();
+  return trial;
+}
+
 }  // namespace csnake::soak

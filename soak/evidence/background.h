@@ -34,5 +34,7 @@ inline constexpr std::string_view kHasOrdinary =
 std::vector<model::Fault> FailuresOf(const model::Trial& trial, const Background& background);
 // The outcome of `trial` without the dips and failures that the background explains.
 model::Outcome Review(const model::Trial& trial, const Background& background);
+// `trial` with that outcome.
+model::Trial Reviewed(model::Trial trial, const Background& background);
 
 }  // namespace csnake::soak

@@ -19,9 +19,15 @@ const typename Map::mapped_type& AtOrEmpty(const Map& map, const typename Map::k
 
 }  // namespace
 
-Table::Table(model::SoakSetup configured, std::span<const Trial> trials) : setup_(std::move(configured)) {
+Table::Table(const model::SoakSetup& configured, std::span<const Trial> trials) : setup_(AsConfigured(configured)) {
   for (const Trial& trial : trials)
-    if (trial.setup.name == setup_.name && trial.setup.settings == setup_.settings) Add(&trial);
+    if (AsConfigured(trial.setup) == setup_) Add(&trial);
+}
+
+model::SoakSetup Table::With(const Condition& condition) const {
+  model::SoakSetup setup = setup_;
+  setup.condition = condition;
+  return setup;
 }
 
 void Table::Add(const Trial* trial) {

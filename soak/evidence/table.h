@@ -33,11 +33,11 @@ class Table {
   using Range = std::ranges::subrange<Rows::const_iterator>;
 
   // It takes those of `trials` that belong to the soak.
-  explicit Table(model::SoakSetup configured = {}, std::span<const model::Trial> trials = {});
+  explicit Table(const model::SoakSetup& configured = {}, std::span<const model::Trial> trials = {});
   void Add(const model::Trial* trial);
   void Remove(const model::Trial* trial);  // It was added, and has a trigger and the role kSweep.
 
-  model::SoakSetup With(const model::Condition& condition) const { return {setup_.name, setup_.settings, condition}; }
+  model::SoakSetup With(const model::Condition& condition) const;
   const Trials& Row(const model::Condition& condition, const model::Trigger& trigger) const;
   const Trials& Controls(const model::Condition& condition) const { return Row(condition, {}); }
   Trials WithControls(const model::Condition& condition, const model::Trigger& trigger) const;
@@ -64,8 +64,9 @@ class Table {
   // `plan` with the lowest repeat that no trial has.
   model::TrialPlan Next(const model::TrialPlan& plan) const;
 
-  Allowance allowance;    // It changes only which trials are asked for.
-  Suspicions suspicions;  // Only the table of what a system survives reads them.
+  Allowance allowance;  // It changes only which trials are asked for.
+  // Only the table of what a system survives reads them.
+  std::set<model::TrialPlan> open_suspicions;
 
  private:
   model::SoakSetup setup_;

@@ -67,6 +67,11 @@ const model::Rate* FindRate(const Trial& trial, const std::optional<Fault>& faul
   return rate == trial.rates.end() ? nullptr : &*rate;
 }
 
+const model::ExtraWork* FindExtra(const Trial& trial, const std::optional<Fault>& fault) {
+  const auto work = std::ranges::find(trial.extra, fault, &model::ExtraWork::fault);
+  return work == trial.extra.end() || trial.outcome != Outcome::kRecovered ? nullptr : &*work;
+}
+
 std::optional<double> ShareOfItsWork(const Trial& trial) {
   const model::Rate* rate = RateOfSlowed(trial);
   if (FeedsSlowedLoop(trial) || rate == nullptr || rate->usual == 0 || model::IsActivity(rate->fault))

@@ -46,6 +46,8 @@ const model::Rate* FindRate(const model::Trial& trial, const std::optional<model
 inline const model::Rate* RateOfSlowed(const model::Trial& trial) {
   return FindRate(trial, trial.setup.condition.slowed);
 }
+// The extra work that a trial which recovered gave one loop or device. It may be null.
+const model::ExtraWork* FindExtra(const model::Trial& trial, const std::optional<model::Fault>& fault);
 double ExtraOfSlowed(const model::Trial& trial);  // Iterations a second beyond the usual ones.
 // Of a slowed loop that has no more to do in an outage: its rate, as a share of the usual one. Otherwise it is absent.
 std::optional<double> ShareOfItsWork(const model::Trial& trial);

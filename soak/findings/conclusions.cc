@@ -155,7 +155,7 @@ model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Tabl
   }
   // The nearest comes first. A loop that takes nanoseconds today will hardly ever take as long as its cost.
   std::ranges::stable_sort(outage.other_conditions, std::greater(), [&](const model::Condition& condition) {
-    return StressAxis(table, {condition, found.trigger})->Measured().value_or(model::Vulnerability()).today /
+    return MeasuredStress(table, {condition, found.trigger}).value_or(model::Vulnerability()).today /
            static_cast<double>(std::max<int64_t>(1, condition.cost_ns));
   });
   outage.vulnerability = ShrinkStress(table, found.scenario()).vulnerability;
@@ -302,12 +302,6 @@ Conclusions Conclude(const model::Catalogue& catalogue, std::span<const Trial> t
     return outage.IsConditional() ? share : -1;
   });
   return conclusions;
-}
-
-void ShowUpheld(const Suspicions& suspicions, std::span<Trial> trials) {
-  for (Trial& trial : trials)
-    if (model::HasSuspicion(trial) && suspicions.upheld.contains(model::PlanOf(trial)))
-      trial.outcome = model::Outcome::kStayed;
 }
 
 }  // namespace csnake::soak

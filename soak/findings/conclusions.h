@@ -32,7 +32,4 @@ struct Conclusions {
 // By setup, and within one in the order in which they were seen. Conditional outages come last, by their share.
 Conclusions Conclude(const model::Catalogue& catalogue, std::span<const model::Trial> trials);
 
-// A suspicion that a finding has upheld is an outage, so lists show its trial as `stayed`.
-void ShowUpheld(const Suspicions& suspicions, std::span<model::Trial> trials);
-
 }  // namespace csnake::soak

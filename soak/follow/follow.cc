@@ -214,7 +214,7 @@ class FollowUp {
       return one->outcome == Outcome::kRecovered && kRounds * one->recovery_ns < stayed().front()->watched_ns;
     };
     if (std::ranges::any_of(outage_.series.with, is_early)) return std::nullopt;
-    const std::optional<int64_t> backlog_ns = StressAxis(table_, outage_.scenario())->BacklogNs();
+    const std::optional<int64_t> backlog_ns = BacklogNs(table_, outage_.scenario());
     if (!backlog_ns) return std::nullopt;
     if (!Outlasts(*std::ranges::max(stayed(), {}, &Trial::watched_ns), *backlog_ns) && !OutlastsBacklogWithLess())
       return Stop{State::kUnclear,
@@ -453,7 +453,7 @@ class FollowUp {
       for (const Trial* one : row) {
         if (one->trigger != outage_.trigger || !one->knocked_out.empty()) continue;
         if (table_.Shows(outage, *one) != Match::kSame) return false;
-        outlasts |= Outlasts(*one, StressAxis(table_, {key.first, outage_.trigger})->BacklogNs().value_or(0));
+        outlasts |= Outlasts(*one, BacklogNs(table_, {key.first, outage_.trigger}).value_or(0));
       }
       if (outlasts) return true;
     }

@@ -25,21 +25,20 @@ void AddEdge(const Bisection& levels, int64_t top, std::map<std::pair<int64_t, i
   found.rough = found.rough || levels.IsRough();
 }
 
-}  // namespace
-
-Edge Shrink(const Axis& axis) {
-  const std::optional<int64_t> top = axis.LevelOf(axis.top());
-  Edge edge{.levels = {std::max<int64_t>(1, axis.Least()), top.value_or(0), kTippingRatio},
-            .vulnerability = axis.Measured()};
-  const Signature outage = axis.table().OutageOf(axis.top());
+// No bisection goes below `least`.
+Edge Shrink(const Table& table, const Axis& axis, int64_t least, std::optional<model::Vulnerability> measured) {
+  const std::optional<int64_t> top = axis.LevelOf(axis.top);
+  Edge edge{.levels = {std::max<int64_t>(1, least), top.value_or(0), kTippingRatio},
+            .vulnerability = std::move(measured)};
+  const Signature outage = table.OutageOf(axis.top);
   std::map<std::pair<int64_t, int64_t>, model::TriedPoint> points;  // By level and length.
-  for (const auto& [key, row] : axis.table().rows()) {
-    if (!SameTrigger(key.second, axis.top().trigger)) continue;
+  for (const auto& [key, row] : table.rows()) {
+    if (!SameTrigger(key.second, axis.top.trigger)) continue;
     for (const Trial* trial : row) {
       const Scenario scenario{key.first, trial->trigger};
       const std::optional<int64_t> level = axis.LevelOf(scenario);
       if (!level || !trial->knocked_out.empty()) continue;
-      const Match match = axis.table().Shows(outage, *trial);
+      const Match match = table.Shows(outage, *trial);
       // An outage of the soak as configured has to be confirmed by itself, so its first trial moves no stress.
       if (edge.vulnerability && match == Match::kSame && key.first.IsNone() && trial->role == model::TrialRole::kSweep)
         continue;
@@ -58,8 +57,18 @@ Edge Shrink(const Axis& axis) {
   return edge;
 }
 
+}  // namespace
+
+Edge ShrinkLength(const Table& table, const Scenario& top) {
+  const bool is_fixed = std::ranges::any_of(table.Row(top.condition, top.trigger), &Trial::fixed_length);
+  return Shrink(table, {Axis::Knob::kLength, top}, is_fixed ? top.trigger.length_ns : kShortestNs, std::nullopt);
+}
+
 Edge ShrinkStress(const Table& table, const Scenario& top) {
-  Edge edge = Shrink(*StressAxis(table, top));
+  const Axis axis = StressAxis(table, top);
+  const int64_t least =
+      std::max(axis.knob == Axis::Knob::kScale ? axis.today : 0, axis.LevelOf(top).value_or(0) / kDeepest);
+  Edge edge = Shrink(table, axis, least, MeasuredStress(table, top));
   if (!edge.vulnerability) edge.next.reset();
   return edge;
 }

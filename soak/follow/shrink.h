@@ -7,21 +7,19 @@
 
 #include <optional>
 
-#include "soak/axes/axis.h"
 #include "soak/axes/bisection.h"
+#include "soak/axes/stress.h"
 
 namespace csnake::soak {
 
 struct Edge {
   Bisection levels;
   std::optional<Scenario> next = {};                       // Absent: no trial would tell more.
-  std::optional<model::Vulnerability> vulnerability = {};  // Absent where Axis::Measured() is.
+  std::optional<model::Vulnerability> vulnerability = {};  // Absent where MeasuredStress() is.
 };
 
-// The top of `axis` is the scenario that confirms the outage.
-Edge Shrink(const Axis& axis);
-
-inline Edge ShrinkLength(const Table& table, const Scenario& top) { return Shrink(*LengthAxis(table, top)); }
+// `top` is the scenario that confirms the outage.
+Edge ShrinkLength(const Table& table, const Scenario& top);
 // It has no next trial if the outage has no cost or scale, and no trial has varied the rate.
 Edge ShrinkStress(const Table& table, const Scenario& top);
 

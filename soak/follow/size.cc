@@ -113,9 +113,9 @@ class SizeTest {
   bool HasMoreWork(const Trial& trial) const {
     if (!trial.setup.condition.scales.empty()) return true;
     if (outage_.condition.recovery_ns == 0) return HasMoreLoad(trial);
-    const auto work = std::ranges::find(trial.extra, outage_.condition.slowed, &model::ExtraWork::fault);
+    const model::ExtraWork* work = FindExtra(trial, outage_.condition.slowed);
     const double usual = edge_.vulnerability.value_or(model::Vulnerability()).iterations;
-    return work != trial.extra.end() && usual > 0 && work->iterations >= kMoved * usual;
+    return work != nullptr && usual > 0 && work->iterations >= kMoved * usual;
   }
 
   // A larger system may fail by itself, for example once its periodic saves fill the device. So `stayed` counts only beside a

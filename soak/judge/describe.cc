@@ -236,11 +236,12 @@ void AddDevices(const Measures& measures, std::vector<model::ExtraWork>& extra) 
   }
 }
 
+// Later controls may show that a system which seemed to stay down has recovered, so its extra work is kept too.
 std::vector<model::ExtraWork> ExtraIn(const Measures& measures, Outcome outcome) {
   const TrialRecord& record = measures.record();
   const model::TrialPlan& plan = record.plan;
   if (plan.role == model::TrialRole::kControl) return AllIn(measures);
-  if (outcome != Outcome::kRecovered ||
+  if ((outcome != Outcome::kRecovered && !model::Persists(outcome)) ||
       (plan.role != model::TrialRole::kSweep && plan.role != model::TrialRole::kLarger && !model::Repeats(plan.role)))
     return {};
   std::vector<model::ExtraWork> extra = ExtraWorkIn(measures, {record.trigger_begin, record.looks.size()});

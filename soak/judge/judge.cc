@@ -53,7 +53,7 @@ class Observation {
         window_(WindowIn(measures)),
         level_(measures, watch_, window_.calm_ns) {}
 
-  std::optional<Verdict> Decide() const {
+  std::optional<TrialOutcome> Decide() const {
     if (model::IsProbe(record_.plan.role)) return OfProbe();
     if (record_.plan.role == TrialRole::kControl) return OfControl();
     if (level_.IsCalm()) return OfActivity();
@@ -65,9 +65,10 @@ class Observation {
       return Outage();
     }
     if (const auto trend_ns = window_.is_brief ? std::nullopt : level_.TrendNs())
-      return Verdict{.outcome = Outcome::kRecovered,
-                     .note = "it was still improving when the observation ended, so its recovery time is extrapolated",
-                     .trend_ns = *trend_ns};
+      return TrialOutcome{
+          .outcome = Outcome::kRecovered,
+          .note = "it was still improving when the observation ended, so its recovery time is extrapolated",
+          .trend_ns = *trend_ns};
     return Outage();
   }
 
@@ -101,7 +102,7 @@ class Observation {
            kCatchesUp * measures_.Health(*held) >= measures_.usual_health();
   }
 
-  void AddTimes(const Verdict& verdict, model::Trial& trial) const {
+  void AddTimes(const TrialOutcome& verdict, model::Trial& trial) const {
     // Dips that controls have too are no part of the recovery.
     size_t end = watch_.end;
     if (level_.IsCalm())
@@ -175,7 +176,7 @@ class Observation {
   }
 
   // The service level is back. A first trial ends with its suspicion soon, because a control mostly explains it.
-  std::optional<Verdict> OfActivity() const {
+  std::optional<TrialOutcome> OfActivity() const {
     const int64_t watched_ns = measures_.Length(watch_);
     const bool is_first = record_.plan.role == TrialRole::kSweep && !window_.is_brief;
     const int64_t doubt_ns =
@@ -190,7 +191,7 @@ class Observation {
           (watched_ns < window_.horizon_ns &&
            (KeepsDeviceBusy(quiet->Part(2, 3)) || (window_.calm_ns > kLeastDrainNs && level_.CatchesUp()))))
         return std::nullopt;
-      if (!RatesMoved(measures_, *quiet)) return Verdict{Outcome::kRecovered};
+      if (!RatesMoved(measures_, *quiet)) return TrialOutcome{Outcome::kRecovered};
       // Rates that have moved may be the beginning of a storm, which health shows only some values later.
       return watched_ns < std::min(kSweepWatchNs, end_ns) ? std::nullopt
                                                           : std::optional(Settled("it settled in another state"));
@@ -199,17 +200,17 @@ class Observation {
     if (KeepsFailing(measures_, watch_)) {
       // Without health, failures are all that a soak can show. So it is with a health far above the usual: it counts wasted work.
       if (measures_.health_gap_ns() == 0 || measures_.Health(watch_.Part(2, 3)) > kWastes * measures_.usual_health())
-        return Verdict{Outcome::kStayed, "failures keep occurring"};
-      return StartsOver(measures_, watch_.Part(1, 2)) ? Verdict{Outcome::kSuspected, "failures keep occurring"}
+        return TrialOutcome{Outcome::kStayed, "failures keep occurring"};
+      return StartsOver(measures_, watch_.Part(1, 2)) ? TrialOutcome{Outcome::kSuspected, "failures keep occurring"}
                                                       : Settled("failures go on, and bring no extra work");
     }
     if (watched_ns < end_ns) return std::nullopt;
-    return quiet ? Settled("a few failures occur, and do not repeat") : Verdict{Outcome::kRecovered};
+    return quiet ? Settled("a few failures occur, and do not repeat") : TrialOutcome{Outcome::kRecovered};
   }
 
   // A control's dips are the yardstick, so it fails only if it is not back at any time in its last calm time. It finishes
   // a bad spell that has begun by its end. The failures that it keeps having tell what is ordinary.
-  std::optional<Verdict> OfControl() const {
+  std::optional<TrialOutcome> OfControl() const {
     const int64_t step_ns = std::max(kQuietNs, 2 * measures_.health_gap_ns());
     Span bad{watch_.end, watch_.end};
     for (auto step = measures_.Last(step_ns, watch_); step && !(measures_.IsHealthBack(*step) && AllRun(*step));
@@ -219,26 +220,27 @@ class Observation {
     if (measures_.Length(bad) >= (is_over ? window_.calm_ns : window_.patience_ns) || (is_over && IsInCrashLoop()))
       return Outage();
     if (!is_over || bad.begin < bad.end) return std::nullopt;
-    if (!KeepsFailing(measures_, watch_)) return Verdict{Outcome::kRecovered};
-    return Verdict{measures_.health_gap_ns() == 0 ? Outcome::kStayed : Outcome::kSuspected, "failures keep occurring"};
+    if (!KeepsFailing(measures_, watch_)) return TrialOutcome{Outcome::kRecovered};
+    return TrialOutcome{measures_.health_gap_ns() == 0 ? Outcome::kStayed : Outcome::kSuspected,
+                        "failures keep occurring"};
   }
 
   // Its result is what it measures. The verdict tells only whether the system can serve another trial.
-  std::optional<Verdict> OfProbe() const {
+  std::optional<TrialOutcome> OfProbe() const {
     const auto step = measures_.Last(StepNs(measures_), watch_);
     if (!step) return std::nullopt;
     if (std::ranges::all_of(measures_.Looks(*step), &TrialLook::missing)) return Outage();
     if (record_.plan.trigger.IsNothing() ||
         (measures_.IsHealthBack(*step) && measures_.IsHealthBack(step->Part(1, 2)) && AllRun(*step) &&
          !measures_.Fails(*step) && !RatesMoved(measures_, *step)))
-      return Verdict{Outcome::kRecovered};
+      return TrialOutcome{Outcome::kRecovered};
     if (measures_.Length(watch_) < kSweepWatchNs) return std::nullopt;
-    return Verdict{Outcome::kUndecided, "it was not observed to the end of its recovery"};
+    return TrialOutcome{Outcome::kUndecided, "it was not observed to the end of its recovery"};
   }
 
-  static Verdict Settled(std::string note) { return {Outcome::kRecovered, std::move(note), true}; }
+  static TrialOutcome Settled(std::string note) { return {Outcome::kRecovered, std::move(note), true}; }
 
-  Verdict Outage() const {
+  TrialOutcome Outage() const {
     const Span last = watch_.Part(2, 3);
     if (IsInCrashLoop()) return {Outcome::kStayed, "a server ends and is restarted again and again"};
     if (level_.lack() == Lack::kFrozen && !record_.looks.back().missing)
@@ -257,7 +259,7 @@ class Observation {
   }
 
   // Under a cost the recovery includes its backlog, and without health it includes the failures.
-  int64_t RecoveryNs(const Verdict& verdict) const {
+  int64_t RecoveryNs(const TrialOutcome& verdict) const {
     const bool has_cost = record_.plan.setup.condition.slowed.has_value();
     size_t since = level_.back().begin;
     if (verdict.outcome == Outcome::kRecovered && (has_cost || measures_.health_gap_ns() == 0))
@@ -275,7 +277,7 @@ class Observation {
   ServiceLevel level_;
 };
 
-Verdict Void(std::string why) { return {.outcome = Outcome::kNotMade, .note = std::move(why), .is_void = true}; }
+TrialOutcome Void(std::string why) { return {.outcome = Outcome::kNotMade, .note = std::move(why), .is_void = true}; }
 
 // Whether neither health nor the usual work of the slowed loop came back while the ablation lasted.
 bool ShedsLoad(const Measures& measures) {
@@ -296,7 +298,7 @@ bool LacksCost(const TrialRecord& record) {
 }
 
 // The verdict on a trial that could not show anything; absent: the observation decides.
-std::optional<Verdict> Spoiled(const Measures& measures) {
+std::optional<TrialOutcome> Spoiled(const Measures& measures) {
   const TrialRecord& record = measures.record();
   const Span all{record.trigger_begin, record.looks.size()};
   if (!record.spoiled.empty()) return Void(record.spoiled);
@@ -308,7 +310,7 @@ std::optional<Verdict> Spoiled(const Measures& measures) {
   if (measures.Length(all) >= kQuietNs && measures.IsFrozen(all.Part(1, 2)))
     return Void("the soak stood still without a trigger: it ran, but reached no fault point any more");
   const bool is_idle = IsRamp(record.plan) && model::IsActivity(*record.plan.trigger.fault) && LacksCost(record);
-  return Verdict{
+  return TrialOutcome{
       .outcome = Outcome::kNotMade, .note = record.not_made, .caveat = is_idle ? Caveat::kIdleStress : Caveat::kNone};
 }
 
@@ -331,10 +333,10 @@ std::string WhyNothingServed(const Measures& measures) {
 }
 
 // What the trial's own actions make of the verdict of its observation.
-std::optional<Verdict> Qualified(const Measures& measures, const Observation& observation, Verdict verdict) {
+std::optional<TrialOutcome> Qualified(const Measures& measures, const Observation& observation, TrialOutcome verdict) {
   const TrialRecord& record = measures.record();
   const auto not_made = [](std::string_view note, Caveat caveat = Caveat::kNone) {
-    return Verdict{.outcome = Outcome::kNotMade, .note = std::string(note), .caveat = caveat};
+    return TrialOutcome{.outcome = Outcome::kNotMade, .note = std::string(note), .caveat = caveat};
   };
   if (!model::IsBack(verdict.outcome) && record.ending.empty() && observation.FellBack())
     verdict = {Outcome::kRecovered, "it fell back when the ablation ended", true, false, Caveat::kFellBack};
@@ -356,13 +358,13 @@ std::optional<Verdict> Qualified(const Measures& measures, const Observation& ob
   return LacksCost(record) ? not_made(kCostNotPaid, Caveat::kIdleStress) : verdict;
 }
 
-std::optional<Verdict> VerdictOn(const Measures& measures, const Observation& observation) {
+std::optional<TrialOutcome> VerdictOn(const Measures& measures, const Observation& observation) {
   const TrialRecord& record = measures.record();
   if (auto spoiled = Spoiled(measures)) return spoiled;
   if (!record.ending.empty()) return Qualified(measures, observation, {Outcome::kDown, record.ending});
   if (!record.plan.knocked_out.empty() && !record.released) return std::nullopt;
   return observation.Decide().and_then(
-      [&](Verdict verdict) { return Qualified(measures, observation, std::move(verdict)); });
+      [&](TrialOutcome verdict) { return Qualified(measures, observation, std::move(verdict)); });
 }
 
 void AddRemarks(const Measures& measures, model::Trial& trial) {
@@ -382,7 +384,7 @@ void AddRemarks(const Measures& measures, model::Trial& trial) {
 
 }  // namespace
 
-std::optional<Verdict> Decide(const TrialRecord& record) {
+std::optional<TrialOutcome> Decide(const TrialRecord& record) {
   const Measures measures(record);
   return VerdictOn(measures, Observation(measures));
 }
@@ -390,8 +392,9 @@ std::optional<Verdict> Decide(const TrialRecord& record) {
 model::Trial Judge(const TrialRecord& record) {
   const Measures measures(record);
   const Observation observation(measures);
-  const Verdict verdict = VerdictOn(measures, observation)
-                              .value_or(Verdict{.note = "its record ends before there is a verdict", .is_void = true});
+  const TrialOutcome verdict =
+      VerdictOn(measures, observation)
+          .value_or(TrialOutcome{.note = "its record ends before there is a verdict", .is_void = true});
   model::Trial trial = Describe(measures, verdict.outcome);
   trial.note = verdict.note;
   trial.settled = verdict.settled;

@@ -18,7 +18,7 @@
 
 namespace csnake::soak {
 
-struct Verdict {
+struct TrialOutcome {
   model::Outcome outcome = model::Outcome::kUndecided;
   std::string note = {};
   bool settled = false;  // These three are as in model::Trial.
@@ -28,7 +28,7 @@ struct Verdict {
 };
 
 // Absent: the record is too short to say.
-std::optional<Verdict> Decide(const model::TrialRecord& record);
+std::optional<TrialOutcome> Decide(const model::TrialRecord& record);
 
 // A record that is too short to say is undecided, and void, so that it is made again.
 model::Trial Judge(const model::TrialRecord& record);

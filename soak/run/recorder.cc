@@ -288,7 +288,7 @@ class Recording {
   Result<void> Verify(int64_t trigger_ns) {
     if (started_.soak->verify.empty() || model::IsProbe(record_.plan.role) || !record_.plan.knocked_out.empty())
       return {};
-    const Verdict verdict = Decide(record_).value_or(Verdict());
+    const TrialOutcome verdict = Decide(record_).value_or(TrialOutcome());
     if (!model::IsBack(verdict.outcome)) return {};
     // The observation is over, and under the stress a check of all data could outlast its time limit.
     if (const auto& slowed = record_.plan.setup.condition.slowed) system_.soak().SetCost(slowed->site, 0, 0);
@@ -396,7 +396,7 @@ bool IsPassingEvent(const config::Soak& soak, const model::TrialPlan& plan) {
 }
 
 bool HasRecovered(const TrialRecord& record) {
-  return Decide(record).value_or(Verdict()).outcome == model::Outcome::kRecovered;
+  return Decide(record).value_or(TrialOutcome()).outcome == model::Outcome::kRecovered;
 }
 
 // After a failover an event that names a member would miss the leader. One that names a role asks for its holder again.

@@ -46,7 +46,7 @@ bool LoadHasHooks(const runner::SoakState& state) {
 }
 
 bool IsOutageOfRunningServers(const model::TrialRecord& record) {
-  const model::Outcome outcome = Decide(record).value_or(Verdict()).outcome;
+  const model::Outcome outcome = Decide(record).value_or(TrialOutcome()).outcome;
   return (outcome == model::Outcome::kStayed || outcome == model::Outcome::kDown) && record.ending.empty() &&
          record.missing.empty() && record.unready.empty();
 }

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <utility>
 
-#include "runner/intercept/keeper/own_clocks.h"
+#include "model/trials/own_clock.h"
 #include "soak/judge/levels.h"
 #include "soak/search/events.h"
 #include "soak/tuning.h"
@@ -25,8 +25,7 @@ constexpr int64_t kLongerTimes = 2, kLongerNs = 5 * kSecond;
 // As "bin/server may read the cycle counter (rdtsc)". Empty is the rule.
 std::string_view SuspectOf(const Trial& trial) {
   for (const std::string_view remark : trial.remarks)
-    if (remark.ends_with(runner::kOwnClockCheck))
-      return remark.substr(0, remark.size() - runner::kOwnClockCheck.size());
+    if (remark.ends_with(model::kOwnClockCheck)) return remark.substr(0, remark.size() - model::kOwnClockCheck.size());
   return "";
 }
 

@@ -45,7 +45,7 @@ std::optional<Rung> NextCost(const Table& table, const Scenario& scenario) {
   if (ramps.empty()) return Rung{{table.With(plain), {.fault = slowed}, model::TrialRole::kCapacity}};
   const model::Borne borne = ramps.back()->borne.value_or(model::Borne());
   if (borne.cost_ns == 0 || ramps.back()->outcome == model::Outcome::kNotMade) return std::nullopt;
-  return Climb(*CostAxis(table, scenario), borne.cost_ns, [&](double borne_ns) {
+  return Climb(table, {Axis::Knob::kCost, scenario}, borne.cost_ns, [&](double borne_ns) {
     // The loop's own time counts towards its capacity too, and an outage on the first rung should be more than a note.
     const double first_ns = (kStrain * borne_ns) - ((1 - kStrain) * static_cast<double>(borne.today_ns));
     std::vector rungs = {RoundDown(std::max(first_ns, kStrain * kStrain * borne_ns))};

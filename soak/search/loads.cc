@@ -1,12 +1,10 @@
 #include "soak/search/loads.h"
 
 #include <algorithm>
-#include <functional>
 #include <map>
 
 #include "soak/axes/climb.h"
 #include "soak/judge/levels.h"
-#include "soak/tolerance.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -34,7 +32,7 @@ void WantRates(const Searched& soak, std::span<const model::Trigger> triggers, s
   if (capacity.missing) return wanted.push_back(soak.Explore(*capacity.missing, Priority::kRest));
   const auto near = [](double rate) { return std::vector{RoundDown(kStrain * rate)}; };
   for (const Trigger& trigger : triggers)
-    if (const auto rung = Climb(*RateAxis(table, {{}, trigger}, capacity.today), capacity.rate, near);
+    if (const auto rung = Climb(table, {Axis::Knob::kRate, {{}, trigger}, capacity.today}, capacity.rate, near);
         rung && capacity.rate > 0)
       wanted.push_back(soak.Explore(rung->plan, Priority::kRest));
 }
@@ -54,32 +52,11 @@ void WantScales(const Searched& soak, std::span<const Trigger> triggers, std::ve
     }
     const Capacity capacity = CapacityOf(table, scale);
     for (const auto& [kind, trigger] : longest)
-      if (const auto rung = Climb(*ScaleAxis(table, {AtScale(scale, today), trigger}, today), capacity.rate,
+      if (const auto rung = Climb(table, {Axis::Knob::kScale, {AtScale(scale, today), trigger}, today}, capacity.rate,
                                   [&](double) { return RungsBelow(capacity); }))
         want(rung->plan);
     if (capacity.missing) want(*capacity.missing);
   }
-}
-
-model::ScaleSurvival SurvivalAt(const Table& table, const std::string& scale, int64_t today) {
-  model::ScaleSurvival one{.name = scale, .today = today, .overloaded = CapacityOf(table, scale).fails};
-  for (const int64_t value : ValuesIn(table.rows(), scale)) {
-    if (table.IsOverloaded(AtScale(scale, value))) {
-      if (one.overloaded == 0 || value < one.overloaded) one.overloaded = value;
-      break;
-    }
-    const auto [survived, failed] = ToleranceOf(table, AtScale(scale, value), std::not_fn(&Trigger::IsNothing));
-    if (failed) {
-      one.tolerance.failed = failed;
-      one.failed = value;
-      break;
-    }
-    // A higher value must not hide a collapse.
-    if (!survived || (one.tolerance.survived && one.tolerance.survived->stayed > 0)) continue;
-    one.tolerance.survived = survived;
-    one.survived = value;
-  }
-  return one;
 }
 
 std::string WhyNotRaised(const Table& table, const std::string& scale) {

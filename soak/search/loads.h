@@ -10,7 +10,6 @@
 #include <string>
 #include <vector>
 
-#include "model/trials/survival.h"
 #include "soak/axes/capacity.h"
 #include "soak/search/wanted.h"
 
@@ -22,7 +21,6 @@ void WantRates(const Searched& soak, std::span<const model::Trigger> triggers, s
 // Adds the next trials of each scale. The soak as configured has survived `triggers`; the longest of each is taken.
 void WantScales(const Searched& soak, std::span<const model::Trigger> triggers, std::vector<Wanted>& wanted);
 
-model::ScaleSurvival SurvivalAt(const Table& table, const std::string& scale, int64_t today);
 // Why no trigger has a result at a higher value; empty: the search has not got that far.
 std::string WhyNotRaised(const Table& table, const std::string& scale);
 

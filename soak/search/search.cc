@@ -208,7 +208,7 @@ void SoakSearch::WantShrunk(const Outage& outage) {
     want(*next, outage.condition.IsNone() ? Priority::kNext : Priority::kLast);
   if (!Searches()) return;
   const bool may_probe = outage.condition.slowed || VariesRate();
-  if (auto probe = may_probe ? StressAxis(table_, outage.scenario())->Probe() : std::nullopt) {
+  if (auto probe = may_probe ? ProbeOfStress(table_, outage.scenario()) : std::nullopt) {
     probe->clock = subject_.survey.clock;
     wanted_.push_back({*probe, Priority::kLikely, true});
   } else if (const Edge edge = ShrinkStress(table_, outage.scenario()); edge.next && edge.vulnerability) {

@@ -7,7 +7,7 @@
 
 #include "model/runs/activity.h"
 #include "model/trials/log_lines.h"
-#include "soak/axes/axis.h"
+#include "soak/axes/stress.h"
 #include "soak/findings/outages.h"
 #include "soak/follow/shrink.h"
 #include "soak/judge/judge.h"
@@ -137,7 +137,7 @@ TEST(CatchingUp, SuchARecoveryAlsoTellsHowLongOneWithMoreDataTakes) {
     Table table;
     table.Add(&less);
     table.Add(&more);
-    return StressAxis(table, {{.scales = {{"rows", 400}}}, less.trigger})->BacklogNs().value_or(0);
+    return BacklogNs(table, {{.scales = {{"rows", 400}}}, less.trigger}).value_or(0);
   };
   EXPECT_EQ(with_four_times_the_data(true), 200 * kSecond);
   EXPECT_EQ(with_four_times_the_data(false), 0);
@@ -159,9 +159,9 @@ TEST(CatchingUp, OneBurstOfFailuresAtTheEndOfARecoveryIsNoOutage) {
   auto& counts = record.series.emplace_back(model::FaultOf(Activity::kConnect, "db")).counts;
   counts.resize(record.looks.size());
   counts[kBefore + (kWatched * 2 / 3) - 5] = counts[kBefore + (kWatched * 2 / 3) + 5] = 1;
-  EXPECT_EQ(Decide(record).value_or(Verdict()).outcome, Outcome::kRecovered);
+  EXPECT_EQ(Decide(record).value_or(TrialOutcome()).outcome, Outcome::kRecovered);
   counts.back() = 1;
-  EXPECT_EQ(Decide(record).value_or(Verdict()).outcome, Outcome::kStayed);
+  EXPECT_EQ(Decide(record).value_or(TrialOutcome()).outcome, Outcome::kStayed);
 }
 
 TEST(WithoutHooks, ALongLogKeepsItsTroubleAndItsOrder) {

@@ -7,7 +7,7 @@
 
 #include "model/runs/activity.h"
 #include "model/trials/peers.h"
-#include "soak/axes/axis.h"
+#include "soak/axes/stress.h"
 #include "soak/findings/outages.h"
 #include "soak/follow/shrink.h"
 #include "soak/judge/judge.h"
@@ -186,9 +186,8 @@ TEST_F(Recoveries, SeveralDevicesAreSlowedAtOnceAndThenAlone) {
 TEST_F(Recoveries, TheirSizeIsMeasuredWhateverTimeAGuardAllows) {
   model::Condition guarded = First();
   guarded.recovery_ns *= 10;
-  EXPECT_EQ(
-      StressAxis(table_, {guarded, {.event = "restart b"}})->Measured().value_or(model::Vulnerability()).iterations,
-      9600);
+  EXPECT_EQ(MeasuredStress(table_, {guarded, {.event = "restart b"}}).value_or(model::Vulnerability()).iterations,
+            9600);
 }
 
 TEST_F(Recoveries, TheSeedOrdersThoseOfOneClass) {

@@ -29,14 +29,18 @@ std::vector<Trial> Raise(const SimulatedOptions& options, const std::string& sca
   return Simulation(options).Search({.conditions = {"scales"}, .scales = {{scale, today}}});
 }
 
-std::string TableText(const std::vector<Trial>& trials, const std::string& scale, int64_t today,
-                      const std::string& condition = "scales") {
+std::vector<model::Survival> SurvivalIn(const std::vector<Trial>& trials, const std::string& scale, int64_t today,
+                                        const std::string& condition = "scales") {
   const std::vector<config::Soak> soaks = {
       {.name = "shop", .run = {}, .conditions = {condition}, .scales = {{scale, today}}}};
-  return report::SurvivalText(
-      SimulatedCatalogue(),
-      SurvivalOf(soaks, SimulatedCatalogue(), trials, {}, {}, Conclude(SimulatedCatalogue(), trials).suspicions), {},
-      {.has_reasons = true});
+  return SurvivalOf(soaks, std::vector{Simulation::Setup()}, SimulatedCatalogue(),
+                    ViewOf({}, SimulatedCatalogue(), trials), {});
+}
+
+std::string TableText(const std::vector<Trial>& trials, const std::string& scale, int64_t today,
+                      const std::string& condition = "scales") {
+  return report::SurvivalText(SimulatedCatalogue(), SurvivalIn(trials, scale, today, condition), {},
+                              {.has_reasons = true});
 }
 
 TEST(Scales, ACopyThatOutlastsItsTimeOutIsFoundWithTheSizeFromWhichItDoes) {
@@ -71,8 +75,7 @@ TEST(Scales, MoreClientsShowAStormOnlyWithRetriesAndStayBelowTheCapacity) {
     const Conclusions found = Conclude(SimulatedCatalogue(), trials);
     EXPECT_EQ(found.confirmed.size(), attempts > 1 ? 1U : 0U);
     EXPECT_EQ(found.unconfirmed.size() + found.damage.size(), 0U);
-    EXPECT_NEAR(static_cast<double>(SurvivalAt(Table(Simulation::Setup(), trials), "clients", 50).overloaded), 1000,
-                150);
+    EXPECT_NEAR(static_cast<double>(SurvivalIn(trials, "clients", 50).at(0).scales.at(0).overloaded), 1000, 150);
   }
 }
 

@@ -12,6 +12,7 @@
 #include "soak/findings/outages.h"
 #include "soak/judge/judge.h"
 #include "soak/search/agenda.h"
+#include "soak/view.h"
 
 namespace csnake::soak {
 namespace {
@@ -382,11 +383,12 @@ TEST(Suspicions, AFindingUpholdsThoseOfItsOwnTriggerAndLeavesOthersOpen) {
   other.trigger = {.event = "restart"};
   other.made_ns = std::ssize(trials) + 1;
   trials.push_back(other);
-  ShowUpheld(Found(trials).suspicions, trials);
+  const View view = ViewOf({}, SimulatedCatalogue(), trials);
+  trials = view.trials;
   EXPECT_EQ(own.outcome, Outcome::kSuspected);
   EXPECT_EQ(std::ranges::find(trials, TrialRole::kLongWatch, &Trial::role)->outcome, Outcome::kStayed);
   EXPECT_EQ(trials.back().outcome, Outcome::kSuspected);
-  EXPECT_TRUE(Found(trials).suspicions.open.contains(model::PlanOf(other)));
+  EXPECT_TRUE(view.conclusions.suspicions.open.contains(model::PlanOf(other)));
 }
 
 TEST_F(OneOddTrial, TwoBadControlsAmongAHundredRemoveNoFinding) {

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "model/trials/times.h"
 #include "report/text/matrix.h"
 #include "report/text/survival.h"
 #include "report/text/trials.h"
@@ -36,7 +37,7 @@ model::Survival Of(const std::vector<Trial>& trials, const std::vector<store::Sw
                  {.name = "again", .kind = "restart", .victims = {"db"}, .of_server = true},
                  {.name = "lose", .kind = "kill", .victims = {"db"}, .of_server = true},
                  {.name = "backup", .run = {"backup"}}};
-  return SurvivalOf({&soak, 1}, {}, trials, {}, sweeps, {}).at(0);
+  return SurvivalOf({&soak, 1}, {&trials.front().setup, 1}, {}, ViewOf({}, {}, trials), sweeps).at(0);
 }
 
 std::string Text(const model::Survival& survival) { return report::TableText(report::TableOf({}, survival)); }
@@ -60,6 +61,32 @@ TEST(Matrix, HasARowForEachLengthAndNoEmptyColumn) {
   EXPECT_THAT(matrix.rows.at(0).cells.at(0).value_or(report::Matrix::Cell()).trials,
               testing::ElementsAre(report::IdOf(trials[3])));
   EXPECT_THAT(report::MatrixText(matrix, true), HasSubstr("\033[31mDOWN in 2 of 2\033[0m"));
+}
+
+TEST(Matrix, ACellHasTheTimesOfItsTrial) {
+  Trial follower = Pause(96, Outcome::kRecovered, 0);  // The service never fell, and the server took its time.
+  follower.unavailable_ns = 0;
+  follower.back_ns = 102 * kSecond;
+  const model::RecoveryTimes times{0, 6 * kSecond};
+  EXPECT_EQ(model::TimesOf(follower), times);
+  const model::EventResult cell = Of({follower}).results.at(0);
+  EXPECT_EQ((model::RecoveryTimes{cell.downtime_ns, cell.recovery_ns}), times);
+}
+
+TEST(Matrix, ACellAndItsTrialHaveRecoveredIfALaterControlHasTheSameDips) {
+  Trial dips = Pause(6, Outcome::kStayed, 60);
+  dips.health = {100, 60, false};
+  dips.dips = {.health = {2, 8, 24}};
+  EXPECT_EQ(Of({dips}).results.at(0).stayed_down, 1);
+  Trial control = dips;
+  control.trigger.event.clear();
+  control.role = model::TrialRole::kControl;
+  control.outcome = Outcome::kRecovered;
+  control.health = {100, 100, true};
+  EXPECT_EQ(Of({dips, control}).results.at(0).recovered, 1);
+  const View view = ViewOf({}, {}, {dips, control});
+  EXPECT_EQ(view.trials.front().outcome, Outcome::kRecovered);
+  EXPECT_THAT(view.conclusions.unconfirmed, testing::IsEmpty());
 }
 
 TEST(Matrix, OnlyTheCellThatExceededABoundHasFailed) {
@@ -152,7 +179,7 @@ TEST(Survival, EachEventHasItsTimesFromItsBeginning) {
                       .clock = model::Clock::kSimulated,
                       .simulated_ns = 72 * kSecond});
   EXPECT_THAT(Text(Of(trials)), ContainsRegex("a restart +12 s\n  recovery from a kill"))
-      << "older trials lack both times";
+      << "a trial may lack both times";
   for (Trial& trial : trials) trial.unavailable_ns = 11 * kSecond;
   trials.front().back_ns = 14 * kSecond;
   const model::Survival survival = Of(trials);

@@ -208,6 +208,11 @@ TEST(VulnerableState, ALimitThatNeverHadItsOtherAnswerIsNoLineOfAnOutageInGoodHe
     for (model::Rate& rate : trial.rates) rate.reversed = false;
   }
   EXPECT_THAT(Conclude(catalogue, trials).confirmed, IsEmpty());
+  model::TrialRecord failed{.plan = model::PlanOf(*std::ranges::find(trials, TrialRole::kLongWatch, &Trial::role))};
+  failed.plan.repeat = static_cast<int>(trials.size());
+  failed.not_made = "the system did not start";
+  trials.push_back(Judge(failed));
+  EXPECT_THAT(Conclude(catalogue, trials).confirmed, IsEmpty()) << "a trial without a window shows no other answer";
 }
 
 TEST(VulnerableState, HealthUnderAKnockOutIsNoCureOfAnOutageInGoodHealth) {
