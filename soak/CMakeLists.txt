@@ -1,7 +1,6 @@
 find_package(Threads REQUIRED)
-csnake_library(soak SOURCES margin_summary.cc obstacles.cc preview.cc session.cc stored.cc survival.cc sweep_log.cc
-                            thresholds.cc
-                            tolerance.cc trial_words.cc untried.cc view.cc
+csnake_library(soak SOURCES margin_summary.cc obstacles.cc stored.cc survival.cc sweep_log.cc thresholds.cc
+                            tolerance.cc untried.cc view.cc
                PUBLIC csnake::model csnake::config csnake::runner csnake::store PRIVATE fmt::fmt Threads::Threads)
 target_sources(csnake_soak PRIVATE run/event_run.cc run/healthy.cc run/jobs.cc run/real_world.cc run/recorder.cc
                                    run/relaying.cc run/spare.cc run/speed.cc run/start.cc run/stopped_load.cc run/survey.cc run/system.cc)

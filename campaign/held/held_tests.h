@@ -1,6 +1,6 @@
 // campaign/held/held_tests.h — closes the loops of plausible findings, and of half cycles, inside the project's own tests.
 //
-//   findings => closings.h => soak/session.h, with a held test as its soak => conditional findings
+//   findings => closings.h => campaign/soaks/session.h, with a held test as its soak => conditional findings
 //
 // Threads: one call at a time on a campaign; `stop` may be set from anywhere, also from a signal handler.
 #pragma once

@@ -1,6 +1,6 @@
 // campaign/soaks/soak_campaign.h — soak trials as a part of a campaign.
 //
-//   soaks of csnake.yml + what the tests found => RunSoaks() => soak/session.h => soak::Report
+//   soaks of csnake.yml + what the tests found => RunSoaks() => campaign/soaks/session.h => soak::Report
 //
 // Threads: one call at a time on a campaign; `stop` may be set from anywhere, also from a signal handler.
 #pragma once
@@ -10,11 +10,11 @@
 #include <string>
 #include <vector>
 
+#include "campaign/soaks/preview.h"
+#include "campaign/soaks/session.h"
 #include "config/config.h"
 #include "model/findings/cycle.h"
 #include "runner/progress.h"
-#include "soak/preview.h"
-#include "soak/session.h"
 #include "store/campaign/campaign.h"
 
 namespace csnake::slurm {

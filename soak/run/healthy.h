@@ -22,8 +22,7 @@ namespace csnake::soak {
 
 // What a system is started with. A cost can be set and taken away while it runs.
 inline model::SoakSetup WithoutCost(model::SoakSetup setup) {
-  setup.condition = {
-      .rate = setup.condition.rate, .clock_factor = setup.condition.clock_factor, .scales = setup.condition.scales};
+  setup.condition = {.rate = setup.condition.rate, .scales = setup.condition.scales};
   return setup;
 }
 
@@ -63,7 +62,7 @@ class Healthy {
   // Takes the background from the controls among these trials of `setup`.
   void Learn(const model::SoakSetup& setup, const Trials& trials);
   // Writes what is known of its soak into the record.
-  // A trial that asks whether another rate or faster clocks are borne is compared with the soak as configured.
+  // A trial that asks whether another rate is borne is compared with the soak as configured.
   void Fill(model::TrialRecord& record) const;
 
  private:

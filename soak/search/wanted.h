@@ -16,7 +16,7 @@
 #include "model/findings/basis.h"
 #include "model/shard.h"
 #include "soak/evidence/table.h"
-#include "soak/run/survey.h"
+#include "soak/survey.h"
 
 namespace csnake::soak {
 

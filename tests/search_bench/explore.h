@@ -1,4 +1,4 @@
-// tests/search_bench/explore.h — searches a generated system as soak/session.h would, on two modelled cores.
+// tests/search_bench/explore.h — searches a generated system as campaign/soaks/session.h would, on two modelled cores.
 #pragma once
 
 #include <functional>

@@ -1,4 +1,4 @@
-#include "soak/trial_words.h"
+#include "campaign/soaks/trial_words.h"
 
 #include <gtest/gtest.h>
 

@@ -1,12 +1,12 @@
-#include "soak/preview.h"
+#include "campaign/soaks/preview.h"
 
 #include <utility>
 
+#include "campaign/soaks/trial_words.h"
 #include "config/soaks/find_soak.h"
 #include "soak/run/recorder.h"
 #include "soak/search/order.h"
 #include "soak/search/search.h"
-#include "soak/trial_words.h"
 #include "soak/view.h"
 
 namespace csnake::soak {

@@ -1,4 +1,4 @@
-#include "soak/session.h"
+#include "campaign/soaks/session.h"
 
 #include <fmt/format.h>
 
@@ -12,6 +12,7 @@
 #include <thread>
 #include <utility>
 
+#include "campaign/soaks/trial_words.h"
 #include "config/processors.h"
 #include "config/soaks/find_soak.h"
 #include "model/trials/configured.h"
@@ -28,7 +29,6 @@
 #include "soak/search/agenda.h"
 #include "soak/search/clock_check.h"
 #include "soak/sweep_log.h"
-#include "soak/trial_words.h"
 #include "soak/view.h"
 
 namespace csnake::soak {

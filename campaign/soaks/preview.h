@@ -1,4 +1,4 @@
-// soak/preview.h — the trials that the search would make next, without making them.
+// campaign/soaks/preview.h — the trials that the search would make next, without making them.
 //
 //   one start of each soak + the stored trials => search/search.h => plans with their reasons
 //

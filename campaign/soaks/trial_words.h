@@ -1,4 +1,4 @@
-// soak/trial_words.h — a trial and its result in a few words, for the progress of a search.
+// campaign/soaks/trial_words.h — a trial and its result in a few words, for the progress of a search.
 #pragma once
 
 #include <string>

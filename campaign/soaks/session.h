@@ -1,4 +1,4 @@
-// soak/session.h — soak trials in several systems at once, until none is missing or the budget ends.
+// campaign/soaks/session.h — soak trials in several systems at once, until none is missing or the budget ends.
 //
 //   agenda.h => a thread with an executor.h => judge.h => store => agenda.h ...
 //
