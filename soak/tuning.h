@@ -79,7 +79,6 @@ inline constexpr int64_t kPatience = 4;  // A brief window grows to so many time
 // The first stall of each role has the first length, and shows its time-outs. The others stand in where it shows none.
 inline constexpr std::array<int64_t, 3> kStallNs = {6 * kSecond, 2 * kSecond, 600 * kMillisecond};
 inline constexpr double kOutlasts = 1.3;  // At least, so that a backlog is behind the time-out. Lengths are rounded up.
-inline constexpr double kWideGap = 6;     // Between two lengths that are so many times apart, a third is tried.
 // A longer stall comes late in real time, because its confirmation would take more than a quarter of an hour.
 inline constexpr int64_t kPatientNs = 16 * kSecond;
 inline constexpr int64_t kSimulatedPatientNs = 160 * kSecond;  // It outlasts a time-out of two minutes.

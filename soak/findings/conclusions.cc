@@ -82,8 +82,7 @@ void AddTipping(const Table& table, const Outage& found, model::Confirmation& ou
   outage.rough = lengths.Next().has_value();
   if (lengths.fails() > 0)
     std::tie(outage.recovered_ns, outage.trigger.length_ns) = std::pair(lengths.holds(), lengths.fails());
-  outage.repeated_ns = found.series.stayed.front()->trigger.length_ns;
-  outage.ablated_ns = found.search.length_ns;
+  outage.repeated_ns = outage.ablated_ns = found.series.stayed.front()->trigger.length_ns;
   outage.watched_after_ns = std::ranges::max(found.seen, {}, &Trial::watched_ns)->trigger.length_ns;
   for (const Trial* trial : table.Row(found.condition, found.trigger)) {
     if (trial->trigger != outage.trigger || !trial->knocked_out.empty()) continue;

@@ -2,12 +2,9 @@
 
 #include <algorithm>
 #include <functional>
-#include <iterator>
 #include <map>
 #include <optional>
-#include <ranges>
 #include <set>
-#include <span>
 #include <tuple>
 #include <vector>
 
@@ -30,8 +27,8 @@ std::optional<Rate> RateIn(const Trials& trials, const Fault& fault) {
   Rate mean{fault};
   double number = 0;
   for (const Trial* trial : trials) {
-    const auto rate = std::ranges::find(trial->rates, fault, &Rate::fault);
-    if (rate == trial->rates.end()) continue;
+    const Rate* rate = FindRate(*trial, fault);
+    if (rate == nullptr) continue;
     number += 1;
     mean.per_second += (rate->per_second - mean.per_second) / number;
     mean.usual += (rate->usual - mean.usual) / number;
@@ -54,24 +51,6 @@ FunctionId FunctionOf(const model::Catalogue& catalogue, const Fault& fault) {
   return site != nullptr ? site->function : FunctionId{};
 }
 
-// Of the loops around and inside the slowed one, that which has grown most. A cost in a dispatcher or a helper says little
-// about the work that is done again. Calls are known by function, and of a caller's loops only that around the call has its time.
-std::optional<Rate> NestedWork(const model::Catalogue& catalogue, const Trial& trial) {
-  const Rate* slowed = RateOfSlowed(trial);
-  if (slowed == nullptr) return std::nullopt;
-  const Calls calls(catalogue, trial.rates);
-  const FunctionId own = FunctionOf(catalogue, slowed->fault);
-  std::map<FunctionId, const Rate*> busiest;
-  for (const Rate& rate : trial.rates) {
-    const FunctionId its = FunctionOf(catalogue, rate.fault);
-    if (!IsWork(rate.fault) || rate.usual == 0 || !(calls.Leads(its, own) || calls.Leads(own, its))) continue;
-    if (const Rate*& loop = busiest[its]; loop == nullptr || rate.more_time > loop->more_time) loop = &rate;
-  }
-  if (busiest.empty()) return std::nullopt;
-  return *std::ranges::max(busiest | std::views::values, {},
-                           [](const Rate* one) { return one->per_second / one->usual; });
-}
-
 bool IsBusy(const Rate& rate) { return rate.more_time >= kLacks * kLeastTime; }
 
 // The time of a loop includes its pauses and the loops that it calls. So a client's retries and a server's loop over
@@ -89,56 +68,21 @@ void LeadWithWorker(const model::Catalogue& catalogue, const Calls& calls, std::
   if (worker != work.end()) std::rotate(work.begin(), worker, worker + 1);
 }
 
-// The functions in which the busiest loop and the finding's lines run, each before its callers. None if no loop is busy:
-// the loops that grew least are then the best guess for the saturated one, and must stay in front.
-std::vector<FunctionId> StepsOf(const model::Catalogue& catalogue, std::span<const Rate> all,
-                                const model::Confirmation& outage) {
-  std::vector<FunctionId> steps;
-  const auto add = [&](const Fault& fault) {
-    const auto rate = std::ranges::find(all, fault, &Rate::fault);
-    if (rate != all.end())
-      std::ranges::remove_copy(model::StackOf(catalogue, *rate), std::back_inserter(steps), FunctionId{});
-  };
-  if (std::ranges::none_of(outage.work, IsBusy)) return steps;
-  add(outage.work.front().fault);
-  for (const model::Prevention& line : outage.prevented_by) add(line.fault);
-  return steps;
-}
-
 // A cost in a loop has kept the outage going, which says more than the time that the loop takes today. It says most where
-// the same line has prevented that too. Of the many loops that take no time, those around a step of the cycle are part of it.
-void RankWork(const model::Catalogue& catalogue, std::span<const Rate> all, const std::optional<Rate>& nested,
-              const Trials& cured, model::Confirmation& outage) {
+// the same line has prevented that too.
+void RankWork(const Trials& cured, model::Confirmation& outage) {
   std::vector<Rate>& work = outage.work;
-  const std::vector<FunctionId> steps = StepsOf(catalogue, all, outage);
-  const Fault busiest = work.empty() ? Fault() : work.front().fault;
-  const auto step = [&](const Rate& rate) {
-    if (rate.fault == busiest || IsBusy(rate)) return steps.begin();
-    return std::ranges::find(steps, FunctionOf(catalogue, rate.fault));
-  };
   std::set<Fault> proven;
-  const auto prove = [&](const std::optional<Rate>& rate) {
-    if (!rate) return;
+  for (const Trial* trial : cured) {
+    const std::optional<Rate> rate = RateIn({trial}, trial->setup.condition.slowed.value_or(Fault()));
+    if (!rate) continue;
     proven.insert(rate->fault);
     if (std::ranges::count(work, rate->fault, &Rate::fault) == 0) work.push_back(*rate);
-  };
-  prove(nested);
-  for (const Trial* trial : cured) prove(RateIn({trial}, trial->setup.condition.slowed.value_or(Fault())));
+  }
   std::ranges::stable_sort(work, {}, [&](const Rate& rate) {
-    return std::tuple(rate.fault != outage.setup.condition.slowed, !nested || rate.fault != nested->fault,
-                      !proven.contains(rate.fault),
-                      std::ranges::find(outage.other_conditions, rate.fault, &model::Condition::slowed), step(rate));
+    return std::tuple(rate.fault != outage.setup.condition.slowed, !proven.contains(rate.fault),
+                      std::ranges::find(outage.other_conditions, rate.fault, &model::Condition::slowed));
   });
-}
-
-// Two loops of one function lead a reader to one place, so other functions come before the second.
-void LeadWithEachFunction(const model::Catalogue& catalogue, std::vector<Rate>& work) {
-  std::set<FunctionId> named;
-  std::set<Fault> again;
-  for (const Rate& rate : work)
-    if (const FunctionId own = FunctionOf(catalogue, rate.fault); own && !named.insert(own).second)
-      again.insert(rate.fault);
-  std::ranges::stable_partition(work, [&](const Rate& rate) { return !again.contains(rate.fault); });
 }
 
 }  // namespace
@@ -163,8 +107,7 @@ void AddRates(const model::Catalogue& catalogue, const Series& series, const Tri
                            [](const Rate& rate) { return std::max(kLeastTime, rate.more_time); });
   const Calls calls(catalogue, all);
   LeadWithWorker(catalogue, calls, outage.work);
-  RankWork(catalogue, all, lead ? NestedWork(catalogue, *series.stayed.front()) : std::nullopt, cured, outage);
-  LeadWithEachFunction(catalogue, outage.work);
+  RankWork(cured, outage);
   if (lead && !outage.prevented_by.empty() && FunctionOf(catalogue, *lead))
     outage.path = PathOf(calls, FunctionOf(catalogue, *lead),
                          outage.work.empty() ? FunctionId{} : FunctionOf(catalogue, outage.work.front().fault));

@@ -329,9 +329,7 @@ class Searching {
 Search Ablate(const model::Catalogue& catalogue, const Series& series, const Trials& trials, const Leads& leads,
               model::Clock clock) {
   Invariant(!series.stayed.empty(), "only an outage with repeats is ablated");
-  Search search = Searching(catalogue, series, trials, clock).Run(leads);
-  search.length_ns = series.stayed.front()->trigger.length_ns;
-  return search;
+  return Searching(catalogue, series, trials, clock).Run(leads);
 }
 
 }  // namespace csnake::soak

@@ -25,7 +25,6 @@ struct Search {
   bool is_hopeful = true;  // False: it stays down even without all time-outs and limits, or needs many of them.
   // Every suspect that keeps firing was ablated with a result, and none of them is necessary.
   bool nothing_sustains = false;
-  int64_t length_ns = 0;  // Of the trigger in its trials.
 };
 
 // Suspects that go before others of their rank. They change only the order in which trials are asked for.

@@ -77,7 +77,7 @@ class FollowUp {
     Step stop;
     for (const auto step : {&FollowUp::SetAsideWhatStressExplains, &FollowUp::TryCheaperTrials, &FollowUp::ConfirmCrash,
                             &FollowUp::Confirm, &FollowUp::RequireWork, &FollowUp::Ablate, &FollowUp::RequireLine,
-                            &FollowUp::RuleOutBacklog, &FollowUp::AblateAtTippingPoint, &FollowUp::RuleOutLatchedError})
+                            &FollowUp::RuleOutBacklog, &FollowUp::RuleOutLatchedError})
       if (!stop) stop = (this->*step)();
     Stop end = stop.value_or(Stop{.state = State::kConfirmed, .missing = outage_.search.missing});
     if (outage_.series.answer != Answer::kConfirmed && !IsAsConfigured() && table_.IsOverloaded(outage_.condition))
@@ -108,11 +108,6 @@ class FollowUp {
                   "it stays down, but only after a forced internal error, which may be an impossible state"};
     const auto harms = [](const Trial* one) { return Works(one) || IsBroken(one); };
     if (is_forced || (!IsAsConfigured() && std::ranges::none_of(outage_.seen, harms))) return Stop{State::kRefuted};
-    // No repeat could confirm an outage that each control shows too.
-    const Trials& controls = table_.Controls(outage_.condition);
-    const auto shows_too = [&](const Trial* control) { return ShowsToo(*control, first_); };
-    if (HasSteadyCost() && !outage_.is_begun && !controls.empty() && std::ranges::all_of(controls, shows_too))
-      return Stop{State::kRefuted};
     return std::nullopt;
   }
 
@@ -223,31 +218,6 @@ class FollowUp {
     const Trial* plain = SweepIn(table_.Row({}, outage_.trigger), outage_.trigger.length_ns);
     if (Threshold().heals_below > 0 || (plain != nullptr && plain->outcome == Outcome::kRecovered)) return std::nullopt;
     return Stop{State::kUnclear, "no trial with less stress has recovered, so it may only have a long backlog"};
-  }
-
-  // A longer trigger also fires time-outs that no ablation reaches, and each may sustain the outage alone. Near the edge
-  // instances recover by chance, so as many have to stay down there as in a confirmation.
-  Step AblateAtTippingPoint() {
-    if (!IsUnexplained()) return std::nullopt;
-    const Edge edge = ShrinkLength(table_, outage_.scenario());
-    const Trigger shortest = WithLength(outage_.trigger, edge.levels.fails());
-    if (edge.next || shortest.length_ns == 0 || shortest == outage_.trigger) return std::nullopt;
-    Series series{.controls = outage_.series.controls};
-    for (const Trial* one : row_) {
-      if (one->trigger != shortest || !one->knocked_out.empty()) continue;
-      if (one->clock != outage_.clock || table_.Shows({}, *one) != Match::kSame) return std::nullopt;
-      series.stayed.push_back(one);
-    }
-    if (series.stayed.size() < kFresh) {
-      outage_.explaining = {Bisecting({outage_.condition, shortest}, outage_.clock)};
-      return std::nullopt;
-    }
-    Search search = soak::Ablate(catalogue_, series, trials_, leads_, outage_.clock);
-    if (search.is_hopeful) outage_.explaining = search.missing;
-    search.trials += outage_.search.trials;
-    if (search.missing.empty() && !search.prevented_by.empty() && search.prevented_by.front().keeps_firing)
-      outage_.search = std::move(search);
-    return std::nullopt;
   }
 
   // A sustaining loop has a line, or at least a trigger that is too short for it. A store that turns read-only after one

@@ -40,7 +40,7 @@ struct Outage {
   model::Clock clock = model::Clock::kReal;    // Of its knock-outs, and of the trials that shrink it.
   std::vector<model::TrialPlan> missing = {};  // For its confirmation, or else for its explanation.
   std::vector<model::TrialPlan> further = {};  // They add evidence, and no verdict waits for them.
-  // They look for further lines, or for a first one at the tipping point. No verdict waits for them either.
+  // They look for further lines, or for an error that the system keeps. No verdict waits for them either.
   std::vector<model::TrialPlan> explaining = {};
   std::optional<model::TrialPlan> log_watch = {};  // It waits for log lines that repeat only after minutes.
   Amplifiers amplifiers = {};

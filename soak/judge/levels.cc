@@ -61,8 +61,8 @@ std::vector<int64_t> ShorterLengths(const model::Trial& trial, bool lasting) {
     return margin.fires_after_ns > 0 && margin.fires_after_ns <= own_ns &&
            (!lasting || std::ranges::count(trial.failures, margin.fault) > 0);
   });
-  std::vector<int64_t> lengths;
   if (fired.empty()) {
+    std::vector<int64_t> lengths;
     // These outlast the time-outs that no hook shows: 48 s those of 30 s, and 16 s those of 10 s.
     for (int64_t length_ns = own_ns / 2; lasting && !trial.trigger.fault && length_ns >= kPatientNs; length_ns /= 3)
       lengths.push_back(length_ns);
@@ -70,12 +70,7 @@ std::vector<int64_t> ShorterLengths(const model::Trial& trial, bool lasting) {
     return lengths;
   }
   std::erase_if(fired, [&](const Margin& margin) { return Outlasting(margin.fires_after_ns) > own_ns / 2; });
-  for (const int64_t length_ns : LengthsFor(fired)) {
-    const auto above = static_cast<double>(lengths.empty() ? own_ns : lengths.back());
-    if (!lasting && above >= kWideGap * static_cast<double>(length_ns))
-      lengths.push_back(OnLadder(std::sqrt(above * static_cast<double>(length_ns))));
-    lengths.push_back(length_ns);
-  }
+  std::vector<int64_t> lengths = LengthsFor(fired);
   if (!lasting) return lengths;
   // A margin tells when a check fired, not which length it needs: after a stall of the load, all fire at the stall's end.
   for (const int64_t length_ns : kStallNs)

@@ -31,7 +31,7 @@ int64_t OutlastingAll(std::span<const model::Margin> margins, model::Clock clock
 std::vector<int64_t> LengthsFor(std::span<const model::Margin> margins);
 
 // The shorter lengths that are worth a trial after this one, the longest first: those of the time-outs and limits that
-// fired in it, and one in each wide gap. Where none is known they are those of kStallNs.
+// fired in it. Where none is known they are those of kStallNs.
 // `lasting`: only the time-outs and limits count that keep firing, and those of kStallNs fill the gaps.
 std::vector<int64_t> ShorterLengths(const model::Trial& trial, bool lasting);
 

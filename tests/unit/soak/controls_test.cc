@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "simulated_system.h"
-#include "soak/follow/follow.h"
 #include "soak/judge/judge.h"
+#include "soak/tuning.h"
 
 namespace csnake::soak {
 namespace {
@@ -54,32 +54,6 @@ TEST_F(StoredControl, ItSaysNothingWithAnotherHealthOrClock) {
   TrialRecord simulated = control_;
   simulated.plan.clock = model::Clock::kSimulated;
   EXPECT_NEAR(UsualRateAfter(simulated), 1, 0.1);
-}
-
-// Whether an outage at 4 ms, in which the slowed loop has 200 iterations a second for 100, gets any further trial.
-bool IsFollowedUp(int64_t control_cost_ms, double control_rate) {
-  const Trial sweep{.setup = {"shop", {}, {.slowed = kServe, .cost_ns = 4 * kMillisecond}},
-                    .trigger = Simulation::Stall(6),
-                    .outcome = model::Outcome::kStayed,
-                    .persists = {kServe},
-                    .rates = {{.fault = kServe, .per_second = 200, .usual = 100}},
-                    .health = model::HealthChange{100, 100, true}};
-  Trial control = sweep;
-  control.role = TrialRole::kControl;
-  control.trigger.fault.reset();
-  control.setup.condition.cost_ns = control_cost_ms * kMillisecond;
-  control.rates.front().per_second = control_rate;
-  Table table(Simulation::Setup());
-  table.Add(&sweep);
-  table.Add(&control);
-  return !Follow(SimulatedCatalogue(), table, {&sweep}, {}, model::Clock::kSimulated).missing.empty();
-}
-
-TEST(ControlUnderLatency, WithTheExtraWorkOfAnOutageItSparesTheTrialsAtItsLatency) {
-  EXPECT_FALSE(IsFollowedUp(4, 180));
-  EXPECT_TRUE(IsFollowedUp(2, 180));
-  EXPECT_TRUE(IsFollowedUp(6, 180));
-  EXPECT_TRUE(IsFollowedUp(4, 120));
 }
 
 }  // namespace

@@ -70,25 +70,6 @@ TEST_F(Explained, ItHasOneIdBeforeAndAfterAKnockOutProvesItsAmplifier) {
   EXPECT_EQ(model::FingerprintOfCause(catalogue_, Found()), id);
 }
 
-TEST_F(Explained, WithoutHealthAnUndecidedAblationCuresIfItEndsTheFailures) {
-  const auto lines = Found().prevented_by;
-  const Trial outage = First(TrialRole::kLongWatch);
-  std::vector<Trial*> cured;
-  for (Trial& trial : trials_)
-    if (trial.role == TrialRole::kKnockOut && trial.outcome == Outcome::kRecovered) cured.push_back(&trial);
-  for (Trial* trial : cured) {
-    trial->outcome = Outcome::kUndecided;
-    trial->health.reset();
-  }
-  ASSERT_FALSE(lines.empty());
-  EXPECT_EQ(Found().prevented_by, lines);
-  for (Trial* trial : cured) {
-    trial->failures = outage.failures;
-    trial->rates = outage.rates;
-  }
-  EXPECT_THAT(Found().prevented_by, IsEmpty());
-}
-
 TEST_F(Explained, LinesThatPreventItTogetherStayWhenAnotherDoesSoAlone) {
   SimulatedOptions hedged = kIdle;
   hedged.hedges = 3;

@@ -70,19 +70,6 @@ TEST_F(SecondCost, OfTwoCuredLoopsTheOneThatIsSlowerTodayComesFirst) {
   }
 }
 
-TEST_F(SecondCost, ASecondLoopOfOneFunctionComesBehindTheLoopsOfOthers) {
-  constexpr Fault kSync{kSyncLoop, Kind::kDelay};
-  Repeat(true);
-  Repeat(true, kSync);
-  for (const auto& [twin, other] : {std::pair(kJob, kSync), {kSync, kJob}}) {
-    model::Catalogue catalogue = SimulatedCatalogue();
-    catalogue.sites.at(kServeLoop).function = catalogue.sites.at(twin.site).function = {9};
-    const auto work = Conclude(catalogue, trials_).confirmed.at(0).work;
-    EXPECT_EQ(std::pair(work.at(0).fault, work.at(1).fault), std::pair(kServe, other));
-    EXPECT_EQ(std::ranges::count(work, twin, &model::Rate::fault), 1);
-  }
-}
-
 TEST_F(SecondCost, LoopsThatNeverMeetAreOneFindingIfTheFailureRepeatsTheSameOtherWork) {
   constexpr Fault kRestart{kTickLoop, Kind::kDelay}, kCopy{kSyncLoop, Kind::kDelay};
   Repeat(true);
@@ -159,34 +146,6 @@ TEST_F(SecondCost, TheOlderOfTwoOutagesWithOneLineLeadsTheFinding) {
   EXPECT_EQ(found.front().setup.condition.slowed, kJob) << "the later one has more signs and a lower cost";
 }
 
-TEST(VulnerableState, TheLoopAroundTheSlowedOneIsNamedAsWorkThoughItIsRare) {
-  constexpr Fault kOuter{kJobLoop, Kind::kDelay};
-  constexpr model::FunctionId kCaller{9};
-  auto trials = Simulation(kIdle).Search({.conditions = {"cost"}});
-  for (Trial& trial : trials) {
-    for (model::Rate& rate : trial.rates)
-      if (rate.fault == kServe) rate.callers = {kCaller};
-    trial.rates.push_back({.fault = kOuter, .per_second = 9, .usual = 1});
-  }
-  EXPECT_EQ(std::ranges::count(Found(trials).at(0).work, kOuter, &model::Rate::fault), 0);
-  model::Catalogue catalogue = SimulatedCatalogue();
-  catalogue.sites.at(kJobLoop).function = kCaller;
-  EXPECT_EQ(Conclude(catalogue, trials).confirmed.at(0).work.at(1).fault, kOuter);
-
-  constexpr model::FunctionId kFarCaller{10};
-  catalogue.sites.at(kJobLoop).function = kFarCaller;
-  EXPECT_EQ(std::ranges::count(Conclude(catalogue, trials).confirmed.at(0).work, kOuter, &model::Rate::fault), 0);
-  for (Trial& trial : trials)
-    trial.rates.push_back({.fault = {kSyncLoop, Kind::kDelay}, .callers = {kCaller, kFarCaller}});
-  EXPECT_EQ(Conclude(catalogue, trials).confirmed.at(0).work.at(1).fault, kOuter)
-      << "another loop knows the caller's caller";
-
-  constexpr Fault kBusier{kTickLoop, Kind::kDelay};
-  catalogue.sites.at(kTickLoop).function = kFarCaller;
-  for (Trial& trial : trials) trial.rates.push_back({.fault = kBusier, .per_second = 8, .usual = 1, .more_time = 1});
-  EXPECT_EQ(Conclude(catalogue, trials).confirmed.at(0).work.at(1).fault, kBusier) << "the other lies beside the call";
-}
-
 TEST(ExtraWork, ALoopThatPausesOrCallsTheBusyLoopComesBehindIt) {
   constexpr Fault kOther{kJobLoop, Kind::kDelay};
   constexpr model::FunctionId kApart{8}, kCaller{9};
@@ -210,33 +169,6 @@ TEST(ExtraWork, ALoopThatPausesOrCallsTheBusyLoopComesBehindIt) {
   EXPECT_EQ(first_two(kApart, model::Pause::kNone), std::pair(kOther, kServe));
   EXPECT_EQ(first_two(kApart, model::Pause::kSomewhere), std::pair(kServe, kOther));
   EXPECT_EQ(first_two(kCaller, model::Pause::kNone), std::pair(kServe, kOther));
-}
-
-TEST(ExtraWork, OfTheLoopsThatTakeNoTimeThoseAroundAStepOfTheCycleComeFirst) {
-  constexpr Fault kJob{kJobLoop, Kind::kDelay}, kSync{kSyncLoop, Kind::kDelay};
-  const auto searched = Simulation({.attempts = 5}).Search();
-  const auto second = [&](model::SiteId called_by_sync, double time_of_job, double time_of_serve = 0.5) {
-    auto trials = searched;
-    for (Trial& trial : trials) {
-      if (trial.outcome != model::Outcome::kStayed) continue;
-      std::erase_if(trial.persists, [](const Fault& one) { return one.site == kAskLoop; });
-      for (model::Rate& rate : trial.rates) {
-        rate.more_time = rate.fault == kServe ? time_of_serve : 0;
-        if (rate.fault.site == called_by_sync) rate.callers = {{kSyncLoop.value}};
-      }
-      trial.persists.insert(trial.persists.end(), {kJob, kSync});
-      trial.rates.push_back({.fault = kJob, .per_second = 2, .usual = 1, .more_time = time_of_job});
-      trial.rates.push_back({.fault = kSync, .per_second = 9, .usual = 1});
-    }
-    const auto work = Found(trials).at(0).work;
-    EXPECT_EQ(work.at(0).fault, kServe);
-    return work.at(1).fault;
-  };
-  EXPECT_EQ(second({}, 0.05), kJob);
-  EXPECT_EQ(second(kServeLoop, 0.05), kSync);
-  EXPECT_EQ(second(kTimeout, 0.05), kSync);
-  EXPECT_EQ(second(kTimeout, 0.2), kJob);
-  EXPECT_EQ(second(kTimeout, 0, 0), kJob) << "without a busy loop, any of those that grew little may be saturated";
 }
 
 }  // namespace

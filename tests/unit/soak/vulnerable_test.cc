@@ -462,22 +462,6 @@ TEST(VulnerableState, OneKnockOutTellsWhetherAnOutageUnderAnotherCostIsKnown) {
   EXPECT_THAT(outages_and_checks(), testing::Pair(1, 0));
 }
 
-TEST(KnockOuts, AnOutageThatNoneOfThemPreventsIsExplainedAtItsTippingPoint) {
-  constexpr SimulatedOptions kStorm{.attempts = 4};
-  std::vector<Trial> trials = Simulation(kStorm).Search();
-  const Trial down = *std::ranges::find(trials, TrialRole::kLongWatch, &Trial::role);
-  for (size_t made = 0; made != trials.size(); trials = Simulation(kStorm).Search({.stored = trials})) {
-    made = trials.size();
-    for (Trial& trial : trials)
-      if (trial.trigger == down.trigger) std::tie(trial.outcome, trial.health) = std::pair(down.outcome, down.health);
-  }
-  const Confirmation outage = Found(trials).at(0);
-  EXPECT_LT(outage.trigger.length_ns, down.trigger.length_ns);
-  EXPECT_EQ(outage.prevented_by.at(0).fault.site, kTimeout);
-  std::ranges::find(trials, outage.trigger, &Trial::trigger)->outcome = model::Outcome::kRecovered;
-  EXPECT_THAT(Found(trials).at(0).prevented_by, IsEmpty()) << "one system recovered there without a knock-out";
-}
-
 TEST(VulnerableState, AKnockOutThatBringsALittleHealthBackIsNoCure) {
   auto trials = Simulation(kIdle).Search({.conditions = {"cost"}});
   const auto lines = [&](double in_outage) {
