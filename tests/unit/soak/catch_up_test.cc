@@ -40,6 +40,7 @@ State Followed(const model::Condition& condition, const model::Trigger& trigger,
     trial.clock = plan.clock;
     trial.made_ns = std::ssize(trials);
     trial.watched_ns = kWatchedNs;
+    trial.window.is_brief = plan.role != model::TrialRole::kLongWatch;
     trial.outcome = stays ? Outcome::kStayed : Outcome::kRecovered;
     trial.recovery_ns = stays ? 0 : static_cast<int64_t>(length_s * kSecond);
     trial.health = {100, stays ? 0.0 : 100.0, !stays};

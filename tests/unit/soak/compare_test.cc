@@ -16,7 +16,6 @@ constexpr model::Fault kWork{{3}, model::Kind::kDelay};
 
 Trial With(Outcome outcome, double health, const std::vector<model::Fault>& failures = {}, bool works = false) {
   Trial trial{.setup = {}, .trigger = {.event = "restart"}, .outcome = outcome, .persists = failures};
-  trial.window.horizon_ns = 1;
   trial.health = {100, health, model::IsBack(outcome)};
   trial.failures = failures;
   if (works) trial.persists.push_back(kWork);

@@ -211,7 +211,8 @@ TrialRole RoleAfter(int64_t settled_s) {
                      .trigger = pause,
                      .outcome = Outcome::kStayed,
                      .watched_ns = 192 * kSecond,
-                     .health = model::HealthChange{100, 0, false}};
+                     .health = model::HealthChange{100, 0, false},
+                     .window = {.is_brief = true}};
   return ConfirmOnBothClocks(longer.setup, pause, {&shorter, &longer}, {}, model::Clock::kReal).missing.front().role;
 }
 

@@ -26,6 +26,7 @@ size_t OpenAfter(double repeated_s, int64_t recovery_s) {
   for (const model::SiteId loop : {kAskLoop, kTickLoop, kServeLoop}) {
     Trial sweep{.setup = Simulation::Setup(), .trigger = Simulation::Stall(6, loop), .outcome = Outcome::kStayed};
     sweep.watched_ns = 12 * kSecond;
+    sweep.window.is_brief = true;
     sweep.made_ns = std::ssize(trials);
     sweep.failures = {kLate};
     sweep.rose = sweep.persists = {kLate, kServe};

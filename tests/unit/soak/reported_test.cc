@@ -96,7 +96,6 @@ TEST(Reported, EachCountLengthAndTimeIsThatOfItsTrials) {
 
 TEST(Reported, DifferentPermanentFailuresAreCountedApart) {
   Trial lost{.setup = Simulation::Setup(), .trigger = {.event = "crash a"}, .fresh = true, .outcome = Outcome::kDown};
-  lost.window.horizon_ns = 1;
   Trial died = lost;
   lost.note = "`verify` ended with exit 1: writes are lost";
   lost.verified.failed = true;

@@ -28,6 +28,7 @@ Trial Pause(int length_s, Outcome outcome, int after_s) {
   Trial trial{.setup = {"s", {}}, .trigger = {.event = "nap", .length_ns = length_s * kSecond}, .outcome = outcome};
   (outcome == Outcome::kRecovered ? trial.recovery_ns : trial.watched_ns) = after_s * kSecond;
   trial.real_ns = kSecond;
+  trial.window.is_brief = true;
   return trial;
 }
 
