@@ -4,6 +4,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <tuple>
 #include <vector>
@@ -51,6 +52,24 @@ FunctionId FunctionOf(const model::Catalogue& catalogue, const Fault& fault) {
   return site != nullptr ? site->function : FunctionId{};
 }
 
+// Of the loops around and inside the slowed one, that which has grown most. A cost in a dispatcher or a helper says little
+// about the work that is done again. Calls are known by function, and of a caller's loops only that around the call has its time.
+std::optional<Rate> NestedWork(const model::Catalogue& catalogue, const Trial& trial) {
+  const Rate* slowed = RateOfSlowed(trial);
+  if (slowed == nullptr) return std::nullopt;
+  const Calls calls(catalogue, trial.rates);
+  const FunctionId own = FunctionOf(catalogue, slowed->fault);
+  std::map<FunctionId, const Rate*> busiest;
+  for (const Rate& rate : trial.rates) {
+    const FunctionId its = FunctionOf(catalogue, rate.fault);
+    if (!IsWork(rate.fault) || rate.usual == 0 || !(calls.Leads(its, own) || calls.Leads(own, its))) continue;
+    if (const Rate*& loop = busiest[its]; loop == nullptr || rate.more_time > loop->more_time) loop = &rate;
+  }
+  if (busiest.empty()) return std::nullopt;
+  return *std::ranges::max(busiest | std::views::values, {},
+                           [](const Rate* one) { return one->per_second / one->usual; });
+}
+
 bool IsBusy(const Rate& rate) { return rate.more_time >= kLacks * kLeastTime; }
 
 // The time of a loop includes its pauses and the loops that it calls. So a client's retries and a server's loop over
@@ -70,17 +89,19 @@ void LeadWithWorker(const model::Catalogue& catalogue, const Calls& calls, std::
 
 // A cost in a loop has kept the outage going, which says more than the time that the loop takes today. It says most where
 // the same line has prevented that too.
-void RankWork(const Trials& cured, model::Confirmation& outage) {
+void RankWork(const std::optional<Rate>& nested, const Trials& cured, model::Confirmation& outage) {
   std::vector<Rate>& work = outage.work;
   std::set<Fault> proven;
-  for (const Trial* trial : cured) {
-    const std::optional<Rate> rate = RateIn({trial}, trial->setup.condition.slowed.value_or(Fault()));
-    if (!rate) continue;
+  const auto prove = [&](const std::optional<Rate>& rate) {
+    if (!rate) return;
     proven.insert(rate->fault);
     if (std::ranges::count(work, rate->fault, &Rate::fault) == 0) work.push_back(*rate);
-  }
+  };
+  prove(nested);
+  for (const Trial* trial : cured) prove(RateIn({trial}, trial->setup.condition.slowed.value_or(Fault())));
   std::ranges::stable_sort(work, {}, [&](const Rate& rate) {
-    return std::tuple(rate.fault != outage.setup.condition.slowed, !proven.contains(rate.fault),
+    return std::tuple(rate.fault != outage.setup.condition.slowed, !nested || rate.fault != nested->fault,
+                      !proven.contains(rate.fault),
                       std::ranges::find(outage.other_conditions, rate.fault, &model::Condition::slowed));
   });
 }
@@ -107,7 +128,7 @@ void AddRates(const model::Catalogue& catalogue, const Series& series, const Tri
                            [](const Rate& rate) { return std::max(kLeastTime, rate.more_time); });
   const Calls calls(catalogue, all);
   LeadWithWorker(catalogue, calls, outage.work);
-  RankWork(cured, outage);
+  RankWork(lead ? NestedWork(catalogue, *series.stayed.front()) : std::nullopt, cured, outage);
   if (lead && !outage.prevented_by.empty() && FunctionOf(catalogue, *lead))
     outage.path = PathOf(calls, FunctionOf(catalogue, *lead),
                          outage.work.empty() ? FunctionId{} : FunctionOf(catalogue, outage.work.front().fault));

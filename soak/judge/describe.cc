@@ -43,12 +43,16 @@ std::vector<model::FunctionId> CallersOf(const Measures& measures, const model::
   return callers;
 }
 
+bool HasGrown(const Measures& measures, const Series& loop, Span span) {
+  return measures.Rate(loop, span) > std::midpoint(1.0, kMoreWork) * measures.Usual(loop);
+}
+
 // A loop with a cost that takes kStrain of its time cannot do much more. It is not one among thousands, so its extra work
 // need not stand out from all chance.
 bool HasMoreWork(const Measures& measures, const Series& loop, Span span) {
   if (loop.fault != measures.record().plan.setup.condition.slowed || measures.Usual(loop) == 0)
     return measures.IsAbove(loop, span, kMoreWork);
-  return measures.Rate(loop, span) > std::midpoint(1.0, kMoreWork) * measures.Usual(loop);
+  return HasGrown(measures, loop, span);
 }
 
 // Time in a loop may be work or waiting. Where an iteration has become long, as in a client that waits for its time-out,
@@ -182,9 +186,12 @@ void AddPersisting(const Measures& measures, const Some& persisting, Span late, 
     if (trial.outcome == Outcome::kStayed && HasFallenSilent(measures, series, late))
       trial.stopped.push_back(series.fault);
 
-    // A loop with a cost may have no time to do more, while all that it does is done in vain.
-    if (model::Persists(trial.outcome) && runs && series.fault == trial.setup.condition.slowed &&
-        std::ranges::count(persisting, &series) == 0)
+    const std::optional<model::Fault>& slowed = trial.setup.condition.slowed;
+    if (!model::Persists(trial.outcome) || !runs || !slowed || std::ranges::count(persisting, &series) > 0) continue;
+    // A loop with a cost may have no time to do more, while all that it does is done in vain. It also holds back the loops
+    // around and inside it, and only the catalogue tells which those are.
+    if (series.fault == slowed ||
+        (model::Repeats(trial.role) && IsWork(series.fault) && HasGrown(measures, series, late)))
       trial.rates.push_back(RateOf(measures, series, late));
   }
 }

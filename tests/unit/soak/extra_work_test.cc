@@ -146,6 +146,34 @@ TEST_F(SecondCost, TheOlderOfTwoOutagesWithOneLineLeadsTheFinding) {
   EXPECT_EQ(found.front().setup.condition.slowed, kJob) << "the later one has more signs and a lower cost";
 }
 
+TEST(VulnerableState, TheLoopAroundTheSlowedOneIsNamedAsWorkThoughItIsRare) {
+  constexpr Fault kOuter{kJobLoop, Kind::kDelay};
+  constexpr model::FunctionId kCaller{9};
+  auto trials = Simulation(kIdle).Search({.conditions = {"cost"}});
+  for (Trial& trial : trials) {
+    for (model::Rate& rate : trial.rates)
+      if (rate.fault == kServe) rate.callers = {kCaller};
+    trial.rates.push_back({.fault = kOuter, .per_second = 9, .usual = 1});
+  }
+  EXPECT_EQ(std::ranges::count(Found(trials).at(0).work, kOuter, &model::Rate::fault), 0);
+  model::Catalogue catalogue = SimulatedCatalogue();
+  catalogue.sites.at(kJobLoop).function = kCaller;
+  EXPECT_EQ(Conclude(catalogue, trials).confirmed.at(0).work.at(1).fault, kOuter);
+
+  constexpr model::FunctionId kFarCaller{10};
+  catalogue.sites.at(kJobLoop).function = kFarCaller;
+  EXPECT_EQ(std::ranges::count(Conclude(catalogue, trials).confirmed.at(0).work, kOuter, &model::Rate::fault), 0);
+  for (Trial& trial : trials)
+    trial.rates.push_back({.fault = {kSyncLoop, Kind::kDelay}, .callers = {kCaller, kFarCaller}});
+  EXPECT_EQ(Conclude(catalogue, trials).confirmed.at(0).work.at(1).fault, kOuter)
+      << "another loop knows the caller's caller";
+
+  constexpr Fault kBusier{kTickLoop, Kind::kDelay};
+  catalogue.sites.at(kTickLoop).function = kFarCaller;
+  for (Trial& trial : trials) trial.rates.push_back({.fault = kBusier, .per_second = 8, .usual = 1, .more_time = 1});
+  EXPECT_EQ(Conclude(catalogue, trials).confirmed.at(0).work.at(1).fault, kBusier) << "the other lies beside the call";
+}
+
 TEST(ExtraWork, ALoopThatPausesOrCallsTheBusyLoopComesBehindIt) {
   constexpr Fault kOther{kJobLoop, Kind::kDelay};
   constexpr model::FunctionId kApart{8}, kCaller{9};
