@@ -29,6 +29,7 @@ TEST(Agenda, ATimeOutOfAMinuteIsOutlastedLateInRealTime) {
   std::vector<int64_t> lengths;
   while (const auto task = agenda.Take(nullptr)) {
     Trial stall{.setup = {}, .trigger = task->plan.trigger, .outcome = model::Outcome::kRecovered};
+    stall.window.calm_ns = kUsualTimeoutNs;
     stall.margins = {{.fault = {kTimeout, Kind::kDetector, 1}, .fires_after_ns = 60 * kSecond}};
     lengths.push_back(stall.trigger.length_ns);
     agenda.Made(std::move(stall), {});
@@ -49,7 +50,10 @@ std::vector<Trial> StayedAfter(double seconds, bool is_healthy = false) {
                       .outcome = model::Outcome::kRecovered,
                       .role = TrialRole::kControl});
   for (const int64_t length_ns : kStallNs)
-    stored.push_back({.setup = {}, .trigger = WithLength(stall, length_ns), .outcome = model::Outcome::kRecovered});
+    stored.push_back({.setup = {},
+                      .trigger = WithLength(stall, length_ns),
+                      .outcome = model::Outcome::kRecovered,
+                      .window = {.calm_ns = kUsualTimeoutNs}});
   return stored;
 }
 

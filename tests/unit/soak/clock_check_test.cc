@@ -19,6 +19,7 @@ model::SoakSetup Desk() { return {"desk", {}}; }
 
 Trial Recovered(const model::TrialPlan& plan, Clock clock, int64_t down_s) {
   Trial trial{.setup = plan.setup, .trigger = plan.trigger, .repeat = plan.repeat, .outcome = Outcome::kRecovered};
+  trial.window.calm_ns = kUsualTimeoutNs;
   trial.clock = clock;
   trial.unavailable_ns = down_s * kSecond;
   if (clock == Clock::kSimulated) trial.remarks = {"desk may read rdtsc" + std::string(runner::kOwnClockCheck)};

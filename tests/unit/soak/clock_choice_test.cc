@@ -110,6 +110,7 @@ TEST(ClockChoice, AScenarioOfRealTimeIsNotAnsweredByARecoveryInSimulatedTime) {
 TEST(ClockChoice, TheRequiredSetOutlastsATimeOutOfAMinuteInSimulatedTime) {
   std::vector<Trial> trials = {Made({Writers(), Stall()}, Clock::kSimulated)};
   trials[0].outcome = Outcome::kRecovered;
+  trials[0].window.calm_ns = kUsualTimeoutNs;
   trials[0].margins = {{.fault = kLate, .fires_after_ns = 60 * kSecond}};
   const auto required = RequiredOf({.stalls = {Stall()}}, Table(Writers(), trials));
   EXPECT_GT(required.back().plan.trigger.length_ns, 60 * kSecond);

@@ -26,7 +26,7 @@ model::SoakSetup Writers() { return {"writers", {}}; }
 Trigger Stall(const Fault& loop, int64_t length_ns = kFirstNs) { return {.fault = loop, .length_ns = length_ns}; }
 
 Trial TrialOf(const Trigger& trigger, Outcome outcome = Outcome::kRecovered) {
-  Trial trial{.setup = Writers(), .trigger = trigger, .outcome = outcome};
+  Trial trial{.setup = Writers(), .trigger = trigger, .outcome = outcome, .window = {.calm_ns = kUsualTimeoutNs}};
   if (outcome != Outcome::kStayed) return trial;
   trial.health = {100, 0, false};
   trial.failures = {kTimeout};

@@ -38,7 +38,7 @@ model::Survival Of(const std::vector<Trial>& trials, const std::vector<store::Sw
                  {.name = "again", .kind = "restart", .victims = {"db"}, .of_server = true},
                  {.name = "lose", .kind = "kill", .victims = {"db"}, .of_server = true},
                  {.name = "backup", .run = {"backup"}}};
-  return SurvivalOf({&soak, 1}, {&trials.front().setup, 1}, {}, ViewOf({}, {}, trials), sweeps).at(0);
+  return SurvivalOf({&soak, 1}, {&trials.front().setup, 1}, {}, {.trials = trials}, sweeps).at(0);
 }
 
 std::string Text(const model::Survival& survival) { return report::TableText(report::TableOf({}, survival)); }
@@ -84,8 +84,8 @@ TEST(Matrix, ACellAndItsTrialHaveRecoveredIfALaterControlHasTheSameDips) {
   control.role = model::TrialRole::kControl;
   control.outcome = Outcome::kRecovered;
   control.health = {100, 100, true};
-  EXPECT_EQ(Of({dips, control}).results.at(0).recovered, 1);
   const View view = ViewOf({}, {}, {dips, control});
+  EXPECT_EQ(Of(view.trials).results.at(0).recovered, 1);
   EXPECT_EQ(view.trials.front().outcome, Outcome::kRecovered);
   EXPECT_THAT(view.conclusions.unconfirmed, testing::IsEmpty());
 }
@@ -142,11 +142,13 @@ TEST(Survival, ABisectionThatEndsInGoodHealthCountsAsItDoesForItsFinding) {
   collapse.role = model::TrialRole::kLongWatch;
   collapse.health = {100, 0, false};
   shorter.role = model::TrialRole::kBisect;
+  shorter.outcome = Outcome::kSuspected;
   shorter.health = {100, 100, true};
   shorter.failures = shorter.persists = {model::FaultOf(model::Activity::kConnect, "db")};
   shorter.back_ns = 26 * kSecond;
   EXPECT_THAT(Text(Of({collapse, shorter})), ContainsRegex("6.0 s, but NOT 16 s.*recovery from it +20 s"));
   EXPECT_THAT(Text(Of({shorter})), HasSubstr("6.0 s or more")) << "a suspicion is no outage until it is upheld";
+  shorter.outcome = Outcome::kStayed;
   shorter.health = collapse.health;
   EXPECT_THAT(Text(Of({collapse, shorter})), HasSubstr("not even 6.0 s"));
 }
