@@ -39,7 +39,6 @@ inline constexpr auto kVariables = std::to_array<Variable>({
     {"CSNAKE_BOUNDED", "csnake",
      "CSnake sets it in runs of the profile, where each step of a CTest entry keeps its `TIMEOUT`."},
     {"CSNAKE_OUTPUT", "csnake", "CSnake sets it to mark the processes of a run, so that it can end those that escape."},
-    {"CSNAKE_CLOCKS", "csnake", "CSnake sets it, with `LD_PRELOAD`, for processes whose clocks are to run faster."},
     {"CSNAKE_SIMULATED", "csnake", "CSnake sets it, with `LD_PRELOAD`, for processes that run in simulated time."},
     {"CSNAKE_PART", "csnake", "CSnake sets it for `setup` commands, so that it can name the one that keeps real time."},
     {"CSNAKE_WRITES", "csnake",

@@ -4,7 +4,7 @@ csnake_library(runner SOURCES tests/adapters.cc tests/adapters/adapter.cc tests/
                        tests/adapters/ctest.cc tests/adapters/ctest_wrap.cc tests/adapters/doctest.cc tests/adapters/frameworks.cc tests/adapters/gtest.cc tests/batch.cc tests/execute.cc tests/origin.cc process/pressure.cc process/process.cc process/process_tree.cc
                        tests/profile.cc programs.cc tests/project.cc recording.cc tests/repro.cc tests/revision.cc process/run_directories.cc run_page.cc tests/screen.cc tests/session.cc tests/session_profile.cc
                        shell.cc system/soak.cc system/soak_events.cc system/soak_health.cc system/soak_logs.cc
-                       system/ports.cc system/soak_clocks.cc system/soak_commands.cc system/soak_load.cc system/soak_network.cc system/soak_server.cc system/soak_servers.cc system/starts.cc
+                       system/ports.cc system/soak_commands.cc system/soak_load.cc system/soak_network.cc system/soak_server.cc system/soak_servers.cc system/starts.cc
                PUBLIC csnake::model csnake::store csnake::config PRIVATE fmt::fmt nlohmann_json::nlohmann_json
                        Threads::Threads)
 target_sources(csnake_runner PRIVATE tests/ctest_expression.cc tests/executor.cc tests/private_tree.cc tests/run_headroom.cc system/links.cc tests/test_network.cc tests/test_rules.cc tests/unrecorded.cc)
@@ -37,7 +37,7 @@ target_link_libraries(csnake-scrape PRIVATE csnake_options Boost::headers Thread
 target_include_directories(csnake-scrape PRIVATE ${PROJECT_SOURCE_DIR})
 install(TARGETS csnake-scrape RUNTIME)
 
-add_dependencies(csnake_runner csnake-relay csnake-scrape csnake-supervisor csnake_activity csnake_clocks csnake_simulated)
+add_dependencies(csnake_runner csnake-relay csnake-scrape csnake-supervisor csnake_activity csnake_simulated)
 csnake_batch(csnake_runner 8 tests/adapters/catch2.cc intercept/keeper/simulated_clock.cc tests/held/held_run.cc health/health_readers.cc health/numbers.cc system/questions.cc system/soak.cc system/verify.cc)
 
 add_subdirectory(intercept/activity)

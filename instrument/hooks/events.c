@@ -298,7 +298,7 @@ long csnake_owed_ms_outlined(csnake_frame* caller, csnake_site* site, csnake_u64
   ++slot[0];
   Tick(&own, site, slot, &owed_ns);
   errno = error;
-  return (long)((owed_ns * csnake_clock_factor() + 999999) / 1000000);
+  return (long)((owed_ns + 999999) / 1000000);
 }
 
 void csnake_call_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken) {

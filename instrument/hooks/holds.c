@@ -51,7 +51,7 @@ static int64_t Lengthen(unsigned places) {
   if (left_ns <= 0) return 0;
   for (unsigned i = 0; i < CSNAKE_PAGE_HOLDS; ++i)
     if (places & 1U << i) __atomic_fetch_add(&page->hold[i].held, 1, __ATOMIC_RELAXED);
-  return left_ns < INT64_MAX / 2 / csnake_clock_factor() ? left_ns * csnake_clock_factor() : INT64_MAX / 2;
+  return left_ns < INT64_MAX / 2 ? left_ns : INT64_MAX / 2;
 }
 
 csnake_i64 csnake_extra_outlined(csnake_site* site) { return Lengthen(BitOf(csnake_hold_of(site))); }

@@ -28,8 +28,6 @@ int csnake_is_restriction(int error);
 
 /* Once a process, before the three below. */
 void csnake_find_clock(void);
-/* How many times faster the program's clocks run. */
-int csnake_clock_factor(void);
 /* A sleeper looks at the page this often. */
 int64_t csnake_slice_ns(void);
 /* The real CLOCK_MONOTONIC in nanoseconds. */

@@ -153,7 +153,6 @@ static void CreateFile(void) {
   fresh->fault_site = scratch_page.header.fault_site;
   fresh->order = csnake_follows() ? csnake_order() : 0;
   fresh->knows_servers = 1;
-  fresh->clock_factor = (uint32_t)csnake_clock_factor();
   memcpy(fresh->program, csnake_program(), CSNAKE_PROGRAM_BYTES);
   fresh->start_ns = scratch_page.header.start_ns ? scratch_page.header.start_ns : csnake_clock();
   fresh->fault_known = scratch_page.header.fault_known;

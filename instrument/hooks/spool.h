@@ -120,7 +120,7 @@ typedef struct csnake_spool_header {
   csnake_spool_state injection_state[CSNAKE_INJECTION_STATES];
   uint64_t fault_known; /* 1: a module of this process contains fault_site. */
   uint32_t order; /* Of its start among the processes that share the page, from 1; 0: it cannot follow the page. */
-  uint32_t clock_factor;              /* How many times faster its clocks run (clocks/). Earlier runtimes leave it 0. */
+  uint32_t unused;
   char program[CSNAKE_PROGRAM_BYTES]; /* End of its path, ends with 0. */
   /* Losses because the process has restricted itself. Earlier runtimes leave them 0. */
   uint64_t lost_restricted; /* Events whose slot it was not allowed to allocate. */

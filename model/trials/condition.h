@@ -15,9 +15,8 @@ struct Condition {
   int64_t rate = 0;                  // What {rate} stands for; 0: the soak's own `rate`.
   std::optional<Fault> slowed = {};  // A loop, handler or slow call that is slower
   std::string slowed_in = {};        // in this process (ShortNameOf() in process_name.h), or else in every one,
-  int64_t cost_ns = 0;               // by so much in each iteration, on the system's own clocks.
-  int clock_factor = 1;              // The system's clocks and timed waits run so many times faster.
-  // Of a slowed loop that runs only in a recovery: how long that takes at most, in real time. Trials are watched as
+  int64_t cost_ns = 0;               // by so much in each iteration.
+  // Of a slowed loop that runs only in a recovery: how long that takes at most. Trials are watched as
   // after a trigger of this length, or a slow recovery would pass for an endless one.
   int64_t recovery_ns = 0;
   std::map<std::string, int64_t> scales = {};  // Those of the soak's `scales` that have another value.

@@ -36,7 +36,6 @@ struct Trigger {
   std::string event = {};    // Name of an event; empty for a fault.
   std::string program = {};  // Only in this program, where several reach the fault; empty: the first process that does.
   int instance = 0;          // Its how manyth process, by order of start, from 1; 0: `program` says (process_name.h).
-  // On the trial's clock, as all its lengths. The system's own clocks show Condition::clock_factor times as much.
   int64_t length_ns = 0;
 
   bool IsNothing() const { return !fault && event.empty(); }
@@ -299,7 +298,7 @@ std::string_view ToName(Explanation explanation);  // "open", "cascade", "unexpl
 // The trials with one trigger of one length at one level: a point in the picture of a Vulnerability.
 struct TriedPoint {
   double level = 0;
-  int64_t length_ns = 0;  // On the system's own clocks; 0: an event without a length.
+  int64_t length_ns = 0;  // 0: an event without a length.
   int recovered = 0;
   int stayed = 0;
 
@@ -357,7 +356,7 @@ struct Confirmation {
   // work on. Empty without `prevented_by`.
   std::vector<FunctionId> path = {};
   bool earlier = false;  // It rests on trials of a release without records (Trial::earlier), and on no knock-out.
-  // Absent: neither the rate nor a cost was varied for it. An outage that needs only faster clocks has none.
+  // Absent: neither the rate nor a cost was varied for it.
   std::optional<Vulnerability> vulnerability = {};
   // Other loops with a cost in which the same failures stayed, in trials that were not repeated: level and loop.
   std::vector<Condition> other_conditions = {};
@@ -378,10 +377,10 @@ struct Confirmation {
   int64_t watched_after_ns = 0;       // and behind `watched_ns`.
   int shortest = 0, shortest_of = 0;  // Instances with `trigger` itself: stayed down, of so many.
 
-  // Whether it needs a cost, faster clocks, another scale, or more than the configured rate.
+  // Whether it needs a cost, another scale, or more than the configured rate.
   bool IsConditional() const {
     const Condition& condition = setup.condition;
-    return condition.slowed || condition.clock_factor > 1 || !condition.scales.empty() ||
+    return condition.slowed || !condition.scales.empty() ||
            (vulnerability && static_cast<double>(condition.rate) > vulnerability->today);
   }
   // Almost any system that retries stays down near its capacity. So this one is a note on spare capacity, and no finding.

@@ -76,7 +76,6 @@ Json ConditionJson(const model::Catalogue& catalogue, const model::Condition& co
   if (!condition.slowed_in.empty()) json["slowed_in"] = condition.slowed_in;
   if (condition.rate > 0) json["rate"] = condition.rate;
   if (!condition.scales.empty()) json["scales"] = condition.scales;
-  if (condition.clock_factor > 1) json["clock_factor"] = condition.clock_factor;
   return json;
 }
 
@@ -221,15 +220,13 @@ Json TimelineJson(const model::Course& course) {
 Json ConditionFields(const model::Catalogue& catalogue, const model::Condition& condition) {
   Json json = Json::object();
   if (!condition.IsNone()) json["condition"] = ConditionJson(catalogue, condition);
-  if (condition.clock_factor > 1) json["clock_factor"] = condition.clock_factor;
   return json;
 }
 
 Json TestFields(const model::Catalogue& catalogue, const model::Findings& findings, const model::Cluster& cluster) {
   Json survived = Json::array(), stayed = Json::array(), unreached = Json::array();
   const auto add = [&](const model::SoakSetup& setup, const model::Trigger& trigger, Json& list) -> Json& {
-    list.push_back(
-        {{"name", setup.name}, {"settings", setup.settings}, {"trigger", TriggerJson(OnSystemClocks(setup, trigger))}});
+    list.push_back({{"name", setup.name}, {"settings", setup.settings}, {"trigger", TriggerJson(trigger)}});
     list.back().update(ConditionFields(catalogue, setup.condition));
     return list.back();
   };
@@ -247,19 +244,18 @@ Json TestFields(const model::Catalogue& catalogue, const model::Findings& findin
 Json SoakJson(const model::Catalogue& catalogue, const model::Confirmation& outage) {
   Json persists = Json::array(), others = Json::array();
   for (const model::Fault& fault : outage.persists) persists.push_back(model::ToHex(fault.site.value));
-  for (const model::Trigger& trigger : outage.others)
-    others.push_back(TriggerJson(OnSystemClocks(outage.setup, trigger)));
+  for (const model::Trigger& trigger : outage.others) others.push_back(TriggerJson(trigger));
   Json json = {{"name", outage.setup.name},
                {"settings", outage.setup.settings},
-               {"trigger", TriggerJson(OnSystemClocks(outage.setup, outage.trigger))},
-               {"recovered_ms", Milliseconds(OnSystemClocks(outage.setup, outage.recovered_ns))},
-               {"stayed_ms", Milliseconds(OnSystemClocks(outage.setup, outage.trigger.length_ns))},
+               {"trigger", TriggerJson(outage.trigger)},
+               {"recovered_ms", Milliseconds(outage.recovered_ns)},
+               {"stayed_ms", Milliseconds(outage.trigger.length_ns)},
                {"rough", outage.rough},
-               {"watched_ms", Milliseconds(OnSystemClocks(outage.setup, outage.watched_ns))},
+               {"watched_ms", Milliseconds(outage.watched_ns)},
                {"metastable", outage.is_metastable},
                {"clock", model::ToName(outage.clock)},
                {"with", fmt::format("{}/{}", outage.with, outage.with_of)},
-               {"with_ms", Milliseconds(OnSystemClocks(outage.setup, outage.repeated_ns))},
+               {"with_ms", Milliseconds(outage.repeated_ns)},
                {"with_shortest", fmt::format("{}/{}", outage.shortest, outage.shortest_of)},
                {"without", fmt::format("{}/{}", outage.without, outage.without_of)},
                {"persists", std::move(persists)},
@@ -287,7 +283,7 @@ Json DamageJson(const model::Catalogue& catalogue, std::span<const model::Damage
   for (const model::Damage& one : all) {
     damage.push_back({{"name", one.setup.name},
                       {"settings", one.setup.settings},
-                      {"trigger", TriggerJson(OnSystemClocks(one.setup, one.trigger))},
+                      {"trigger", TriggerJson(one.trigger)},
                       {"why", one.why},
                       {"watched_ms", one.watched_ns / 1'000'000},
                       {"log", LogJson(one.log)}});

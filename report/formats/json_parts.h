@@ -20,7 +20,7 @@ nlohmann::ordered_json FaultJson(const model::Catalogue& catalogue, const model:
 // `ms`; `site` and `kind`, or `event`; `process` where several reach it.
 nlohmann::ordered_json TriggerJson(const model::Trigger& trigger);
 nlohmann::ordered_json TimelineJson(const model::Course& course);
-// `condition` and `clock_factor`, each only where the setup has one.
+// `condition`, only where the setup has one.
 nlohmann::ordered_json ConditionFields(const model::Catalogue& catalogue, const model::Condition& condition);
 // `tested`, `survived` and `unreached`, of a finding without an outage.
 nlohmann::ordered_json TestFields(const model::Catalogue& catalogue, const model::Findings& findings,

@@ -118,10 +118,10 @@ std::string ToTrace(const model::Catalogue& catalogue, const model::Run& run) {
 
 std::string ToTrace(const model::Catalogue& catalogue, const model::Confirmation& outage) {
   const auto name = [&](const model::Fault& fault) { return Describe(catalogue, fault); };
-  const model::Course course = OnSystemClocks(outage.setup, outage.course);
+  const model::Course course = outage.course;
   Trace trace(NameOf(catalogue, outage.setup));
   trace.AddTrack(1, "trigger");
-  trace.AddSlice(1, NameOf(OnSystemClocks(outage.setup, outage.trigger), name), course.trigger_begin * course.window_ns,
+  trace.AddSlice(1, NameOf(outage.trigger, name), course.trigger_begin * course.window_ns,
                  (course.trigger_end - course.trigger_begin) * course.window_ns);
   for (const model::RateLine& rate : course.rates)
     for (size_t i = 0; i < rate.per_second.size(); ++i)

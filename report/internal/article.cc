@@ -62,11 +62,9 @@ void AddFact(Node facts, const char* name, std::string_view value) {
 void AddTippingPoint(Node parent, const model::Confirmation& outage) {
   if (outage.trigger.length_ns == 0) return;
   Node facts = Add(parent, "dl", {{"class", "facts"}});
-  AddFact(facts, "Shortest trigger that is not survived",
-          FormatSpan(OnSystemClocks(outage.setup, outage.trigger.length_ns)));
-  AddFact(
-      facts, "Longest trigger that is survived",
-      outage.recovered_ns > 0 ? FormatSpan(OnSystemClocks(outage.setup, outage.recovered_ns)) : "none that was tried");
+  AddFact(facts, "Shortest trigger that is not survived", FormatSpan(outage.trigger.length_ns));
+  AddFact(facts, "Longest trigger that is survived",
+          outage.recovered_ns > 0 ? FormatSpan(outage.recovered_ns) : "none that was tried");
 }
 
 void AddFaults(Node parent, const char* title, const std::vector<FaultInWords>& faults) {

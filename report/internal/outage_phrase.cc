@@ -97,9 +97,8 @@ std::string TriggerPlace(const model::Catalogue& catalogue, const model::Trigger
 }
 
 std::string TriggerOfLength(const model::Confirmation& outage, int64_t length_ns, std::string_view same) {
-  return length_ns == 0 || length_ns == outage.trigger.length_ns
-             ? std::string(same)
-             : "a trigger of " + FormatSpan(OnSystemClocks(outage.setup, length_ns));
+  return length_ns == 0 || length_ns == outage.trigger.length_ns ? std::string(same)
+                                                                 : "a trigger of " + FormatSpan(length_ns);
 }
 
 bool HasUnsteadyGoodput(const model::Confirmation& outage) {

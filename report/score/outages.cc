@@ -99,7 +99,7 @@ std::vector<ScoredOutage> ScoreOutages(const model::Catalogue& catalogue, const 
   std::vector<ScoredOutage> outages;
   for (size_t i = 0; i < findings.confirmations.size(); ++i) {
     const model::Confirmation& outage = findings.confirmations[i];
-    const model::Trigger trigger = report::OnSystemClocks(outage.setup, outage.trigger);
+    const model::Trigger trigger = outage.trigger;
     ScoredOutage scored{.trigger = report::NameOf(outage.setup) + ": " + report::NameOf(trigger, name),
                         .explanation = outage.explanation,
                         .knock_outs = outage.knock_outs,

@@ -79,7 +79,6 @@ std::string ConditionLine(const ScoredOutage& outage) {
         FormatCost(static_cast<double>(condition.cost_ns)), today ? FormatCost(*today) : "not timed"));
   if (condition.rate > 0) parts.push_back(fmt::format("rate {}", condition.rate));
   if (!condition.scales.empty()) parts.push_back(report::ScalesText(condition.scales));
-  if (condition.clock_factor > 1) parts.push_back(fmt::format("clocks {} times faster", condition.clock_factor));
   if (const auto share = ShareOf(outage))
     parts.push_back(
         fmt::format("from {:.0f} % of capacity{}", 100 * *share, outage.vulnerability->rough ? ", roughly" : ""));
@@ -138,7 +137,6 @@ Json ConditionJson(const ScoredOutage& outage) {
           {"today_ns", OrNull(CostToday(outage))},
           {"rate", outage.condition.rate},
           {"scales", outage.condition.scales},
-          {"clock_factor", outage.condition.clock_factor},
           {"stays_from", found ? Json(found->stays_from) : Json()},
           {"share", OrNull(ShareOf(outage))},
           {"rough", found && found->rough},

@@ -64,7 +64,7 @@ class Follower {
  private:
   static std::tuple<int64_t, int64_t> Hardness(const Trial& trial) {
     const model::Condition& condition = trial.setup.condition;
-    return {condition.cost_ns, trial.trigger.length_ns * condition.clock_factor};
+    return {condition.cost_ns, trial.trigger.length_ns};
   }
 
   bool IsLoop(const std::optional<Fault>& fault) const {
@@ -102,8 +102,7 @@ class Follower {
   std::string Where(const Trial& trial) const {
     const model::Condition& condition = trial.setup.condition;
     const auto name = [&](const Fault& fault) { return report::Describe(catalogue_, fault); };
-    std::string text = "after " + report::NameOf(report::OnSystemClocks(trial.setup, trial.trigger), name);
-    if (condition.clock_factor > 1) text = fmt::format("with clocks {} times faster {}", condition.clock_factor, text);
+    std::string text = "after " + report::NameOf(trial.trigger, name);
     if (condition.rate > 0) text = fmt::format("at the rate {} {}", condition.rate, text);
     if (!condition.scales.empty()) text = fmt::format("with {} {}", report::ScalesText(condition.scales), text);
     if (!condition.slowed) return text;
@@ -220,7 +219,7 @@ std::optional<Times> TimeTo(const model::Confirmation& outage, const Search& sea
   const Trial* first_knock_out = end;  // It follows the confirmation, so later repeats only add evidence.
   int64_t knocked_out_ns = 0;
   for (const Trial& trial : search.trials) {
-    if (trial.earlier || trial.setup != outage.setup || !SameButLength(trial.trigger, outage.trigger)) continue;
+    if (trial.setup != outage.setup || !SameButLength(trial.trigger, outage.trigger)) continue;
     if (trial.role == TrialRole::kKnockOut && !series.empty()) {
       first_knock_out = std::min(first_knock_out, &trial);
       if (outage.prevented_by.empty() || std::ranges::count(trial.knocked_out, outage.prevented_by.front().fault) > 0)

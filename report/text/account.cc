@@ -60,7 +60,7 @@ std::vector<model::Rate> RatesOfCourse(const Confirmation& outage, bool errors) 
 }
 
 std::string TriggerOf(const Catalogue& catalogue, const Confirmation& outage, bool with_length) {
-  return TriggerPhrase(catalogue, OnSystemClocks(outage.setup, outage.trigger), with_length);
+  return TriggerPhrase(catalogue, outage.trigger, with_length);
 }
 
 // A timed wait mostly lies in transport code that many share, so the finding leads with the caller that reacts to it.
@@ -237,15 +237,14 @@ std::string Amplification(const Catalogue& catalogue, const Confirmation& outage
 
 std::string Shortest(const Confirmation& outage) {
   if (WithLength(outage, outage.repeated_ns).empty()) return "";
-  return fmt::format(" With {}, {} of {} stayed down.",
-                     FormatSpan(OnSystemClocks(outage.setup, outage.trigger.length_ns)), outage.shortest,
+  return fmt::format(" With {}, {} of {} stayed down.", FormatSpan(outage.trigger.length_ns), outage.shortest,
                      outage.shortest_of);
 }
 
 std::string TippingPoint(const Confirmation& outage) {
   if (outage.trigger.length_ns == 0) return "";
-  const std::string survived = FormatSpan(OnSystemClocks(outage.setup, outage.recovered_ns));
-  const std::string stayed = FormatSpan(OnSystemClocks(outage.setup, outage.trigger.length_ns));
+  const std::string survived = FormatSpan(outage.recovered_ns);
+  const std::string stayed = FormatSpan(outage.trigger.length_ns);
   if (outage.with < outage.with_of && outage.recovered_ns > 0)
     return fmt::format("A trigger of {} was survived, which may be chance.", survived);
   if (outage.rough)
@@ -271,8 +270,7 @@ void AddLists(const Catalogue& catalogue, const Confirmation& outage, Account& a
   for (const model::Rate& rate : outage.earlier ? RatesOfCourse(outage, false) : outage.work)
     account.work.push_back({rate.fault, WorkPhrase(catalogue, rate)});
   for (const model::Trigger& trigger : outage.others)
-    account.other_triggers.push_back(TriggerPhrase(catalogue, OnSystemClocks(outage.setup, trigger), true) +
-                                     TriggerPlace(catalogue, trigger));
+    account.other_triggers.push_back(TriggerPhrase(catalogue, trigger, true) + TriggerPlace(catalogue, trigger));
   for (const model::Condition& other : outage.other_conditions)
     account.other_conditions.push_back(PhraseOf(catalogue, other));
 }
@@ -324,8 +322,7 @@ std::string WordsOf(const Catalogue& catalogue, const model::Damage& damage) {
   for (const auto& [ending, trials] : damage.other_endings)
     others += fmt::format(". In {} of the others: {}", trials, Words(ending));
   return Capital(fmt::format("{}{} does not recover after {}{}, in {} of {}{}{}{}{}", PhraseOf(catalogue, damage.setup),
-                             damage.setup.condition.IsNone() ? "" : ",",
-                             TriggerPhrase(catalogue, OnSystemClocks(damage.setup, damage.trigger), true),
+                             damage.setup.condition.IsNone() ? "" : ",", TriggerPhrase(catalogue, damage.trigger, true),
                              TriggerPlace(catalogue, damage.trigger), damage.with,
                              Counted(static_cast<size_t>(damage.with_of), "trial"), damage.why.empty() ? "" : ": ",
                              Words(damage.why), stuck.empty() ? "" : ". " + stuck.substr(0, stuck.size() - 1), others));
@@ -340,7 +337,7 @@ std::vector<model::Fault> LeadingFaults(const Confirmation& outage) {
 
 model::Course LeadingCourse(const Confirmation& outage, size_t most) {
   const std::vector<model::Fault> leading = LeadingFaults(outage);
-  model::Course course = OnSystemClocks(outage.setup, outage.course);
+  model::Course course = outage.course;
   size_t kept = 0;
   std::erase_if(course.rates, [&](const model::RateLine& rate) {
     return rate.fault && (std::ranges::count(leading, *rate.fault) == 0 || ++kept > most);

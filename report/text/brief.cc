@@ -32,8 +32,7 @@ std::string What(const Catalogue& catalogue, const Confirmation& outage) {
 }
 
 std::string When(const Catalogue& catalogue, const Confirmation& outage) {
-  const std::string after =
-      "It follows " + TriggerPhrase(catalogue, OnSystemClocks(outage.setup, outage.trigger), true);
+  const std::string after = "It follows " + TriggerPhrase(catalogue, outage.trigger, true);
   if (!outage.IsConditional()) return after + ".";
   const std::string premise = ProductionPremise(catalogue, outage);
   const model::SizeCheck size = outage.size.value_or(model::SizeCheck());
@@ -85,8 +84,7 @@ std::string Change(const Catalogue& catalogue, const Confirmation& outage) {
 Brief BriefOf(const Catalogue& catalogue, const Confirmation& outage) {
   const std::string after = TriggerOfLength(outage, outage.watched_after_ns, "");
   const std::string watched = outage.watched_ns == 0 ? ""
-                                                     : " CSnake observed this for " +
-                                                           FormatSpan(OnSystemClocks(outage.setup, outage.watched_ns)) +
+                                                     : " CSnake observed this for " + FormatSpan(outage.watched_ns) +
                                                            (after.empty() ? "." : ", after " + after + ".");
   return {What(catalogue, outage) + watched, When(catalogue, outage), Change(catalogue, outage)};
 }

@@ -32,7 +32,6 @@ std::string Parts(const model::Catalogue& catalogue, const model::Condition& con
                                 with_place && !step.place.empty() ? " (" + Words(step.place) + ")" : "",
                                 FormatCost(static_cast<double>(condition.cost_ns)), WhereSlowed(condition)));
   }
-  if (condition.clock_factor > 1) parts.push_back(fmt::format("clocks {} times faster", condition.clock_factor));
   return fmt::format("{}", fmt::join(parts, " and "));
 }
 
@@ -71,20 +70,6 @@ std::string PhraseOf(const model::Catalogue& catalogue, const model::SoakSetup& 
 
 std::string_view VerdictNameOf(const model::Confirmation& outage) {
   return model::ToName(outage.IsConditional() ? model::Verdict::kConditional : model::Verdict::kConfirmed);
-}
-
-int64_t OnSystemClocks(const model::SoakSetup& setup, int64_t duration_ns) {
-  return duration_ns * setup.condition.clock_factor;
-}
-
-model::Trigger OnSystemClocks(const model::SoakSetup& setup, model::Trigger trigger) {
-  trigger.length_ns = OnSystemClocks(setup, trigger.length_ns);
-  return trigger;
-}
-
-model::Course OnSystemClocks(const model::SoakSetup& setup, model::Course course) {
-  course.window_ns = OnSystemClocks(setup, course.window_ns);
-  return course;
 }
 
 }  // namespace csnake::report

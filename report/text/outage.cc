@@ -58,8 +58,7 @@ std::string Timeline(const model::Catalogue& catalogue, const model::Confirmatio
     if (!model::IsError(rate.fault->kind)) return OneLine(DescribeEffect(catalogue, *rate.fault));
     return "the " + ConditionOf(catalogue, *rate.fault).Name();
   };
-  return DrawTimeline(whole ? OnSystemClocks(outage.setup, outage.course) : LeadingCourse(outage, kListed), name,
-                      width);
+  return DrawTimeline(whole ? outage.course : LeadingCourse(outage, kListed), name, width);
 }
 
 }  // namespace

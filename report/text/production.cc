@@ -51,10 +51,8 @@ std::string OrdinarySpeed(const Stress* stress, double each_ns) {
   return stress->unit == kFactor ? "today's speed" : Speed(stress, each_ns);
 }
 
-// With faster clocks, a rate only keeps up with them.
 std::string Load(const model::Condition& condition, double times) {
-  if (condition.rate > 0 && condition.clock_factor == 1)
-    return "a rate of " + About(times * static_cast<double>(condition.rate));
+  if (condition.rate > 0) return "a rate of " + About(times * static_cast<double>(condition.rate));
   return (times == 1 ? "" : About(times) + " times ") + "the soak's load";
 }
 

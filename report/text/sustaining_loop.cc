@@ -157,7 +157,7 @@ class LoopFinder {
   }
 
   Node TriggerNode() const {
-    const model::Trigger trigger = OnSystemClocks(outage_.setup, outage_.trigger);
+    const model::Trigger trigger = outage_.trigger;
     const std::string length = trigger.length_ns > 0 ? "for " + FormatSpan(trigger.length_ns) : "once";
     if (const auto held = model::HeldTestOf(outage_.setup))
       return {Role::kTrigger, "trigger", "a recovery in a test", "", "the test " + OneLine(held->test) + " starts it"};

@@ -23,13 +23,12 @@ std::string Survival(const model::Catalogue& catalogue, const model::Survived& t
   const char* errors = trial.errors_occurred ? ", though all errors of the cycle occurred"
                                              : ", but not all errors of the cycle occurred";
   return fmt::format("In {}, the system recovered from {}{}.", PhraseOf(catalogue, trial.setup),
-                     TriggerPhrase(catalogue, OnSystemClocks(trial.setup, trial.trigger), true),
-                     has_errors ? errors : "");
+                     TriggerPhrase(catalogue, trial.trigger, true), has_errors ? errors : "");
 }
 
 std::string Outage(const model::Catalogue& catalogue, const model::Stayed& trial) {
   return fmt::format("In {}, the system did not recover from {}. {}", PhraseOf(catalogue, trial.setup),
-                     TriggerPhrase(catalogue, OnSystemClocks(trial.setup, trial.trigger), true),
+                     TriggerPhrase(catalogue, trial.trigger, true),
                      trial.finding.empty() ? "No further trial has shown that this cycle kept it down."
                                            : "That outage belongs to finding " + trial.finding + ".");
 }

@@ -54,7 +54,7 @@ std::string WhatWasDone(const model::Catalogue& catalogue, const model::Trial& t
   if (IsCapacity(trial))
     return trial.trigger.fault ? "rising latency in " + DescribeEffect(catalogue, *trial.trigger.fault) : "no trigger";
   const auto name = [&](const model::Fault& fault) { return Describe(catalogue, fault); };
-  return NameOf(OnSystemClocks(trial.setup, trial.trigger), name);
+  return NameOf(trial.trigger, name);
 }
 
 std::string Heading(const model::Catalogue& catalogue, const model::Trial& trial) {
@@ -63,8 +63,8 @@ std::string Heading(const model::Catalogue& catalogue, const model::Trial& trial
   const std::string what = fmt::format("{}{}: {}", trial.fresh ? "fresh " : "", NameOf(catalogue, trial.setup),
                                        WhatWasDone(catalogue, trial));
   return fmt::format("{:<18} {:>6}  {}  {:<9}  {}\n", measured ? "measured" : model::ToName(trial.outcome),
-                     recovered ? FormatSpan(OnSystemClocks(trial.setup, trial.recovery_ns)) : "", IdOf(trial),
-                     model::ToName(trial.role), OneLine(what));
+                     recovered ? FormatSpan(trial.recovery_ns) : "", IdOf(trial), model::ToName(trial.role),
+                     OneLine(what));
 }
 
 std::string Findings(const model::Catalogue& catalogue, const model::Trial& trial, bool whole) {
@@ -111,6 +111,7 @@ std::string Remarks(const model::Trial& trial, bool whole) {
 
 }  // namespace
 
+// Users note these ids, so the hashed texts are frozen.
 std::string IdOf(const model::Trial& trial) {
   const model::Trigger& trigger = trial.trigger;
   uint64_t hash =
@@ -119,8 +120,8 @@ std::string IdOf(const model::Trial& trial) {
   hash = HashOf(hash, trigger.fault.value_or(model::Fault{}));
   for (const model::Fault& fault : trial.knocked_out) hash = HashOf(hash, fault);
   if (const model::Condition& condition = trial.setup.condition; !condition.IsNone())
-    hash = HashOf(model::Hash(fmt::format("{} {} {} {}{}", condition.rate, condition.cost_ns, condition.clock_factor,
-                                          condition.recovery_ns, condition.slowed_in),
+    hash = HashOf(model::Hash(fmt::format("{} {} 1 {}{}", condition.rate, condition.cost_ns, condition.recovery_ns,
+                                          condition.slowed_in),
                               hash),
                   condition.slowed.value_or(model::Fault{}));
   if (const auto held = model::HeldTestOf(trial.setup)) hash = model::HashMix(hash, held->loop.value);

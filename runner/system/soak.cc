@@ -17,7 +17,6 @@
 #include "runner/system/links.h"
 #include "runner/system/shared_files.h"
 #include "runner/system/soak_activity.h"
-#include "runner/system/soak_clocks.h"
 #include "runner/system/soak_commands.h"
 #include "runner/system/soak_events.h"
 #include "runner/system/soak_health.h"
@@ -80,10 +79,8 @@ class RunningSoak : public Soak {
         servers_(parts_.commands, parts_.activity, tree_),
         events_(config.root, parts_.commands.OfSystem({}, nullptr, "output"), soak.timeouts, tree_, starts_),
         load_(parts_.command, parts_.commands, tree_),
-        health_(soak, parts_.command.output, parts_.health, parts_.commands.load_clock_factor()),
-        signals_(parts_.commands, parts_.command.output),
-        clocks_(parts_.commands.clocks().factor(), config.root, tree_,
-                [this](pid_t pid) { return parts_.commands.load_clock_factor() == 1 && load_.Owns(pid); }) {
+        health_(soak, parts_.command.output, parts_.health),
+        signals_(parts_.commands, parts_.command.output) {
     for (const SoakServer& server : servers_.all()) kept_.Add(server.config().name, server.output());
     kept_.Add("the load", parts_.command.output);
   }
@@ -256,7 +253,6 @@ class RunningSoak : public Soak {
       if (!parts_.activity.StopsServers()) servers_.EndFrozenOnes();
       load_.EndIfFrozen();
     }
-    clocks_.Look(state, state.at_ns < unpaused_ns_);
     if (const SimulatedClock* simulated = parts_.commands.simulated()) state.keeps_real_time = simulated->Refusal();
     servers_.Look(state);
     events_.Look(state);
@@ -309,7 +305,6 @@ class RunningSoak : public Soak {
   std::optional<SoakHealth> fresh_health_;  // Of `fresh_load_`.
   SoakHealth health_;
   SoakSignals signals_;
-  ClockWatch clocks_;
   SoakLogs logs_{parts_.commands.simulated() != nullptr};
   KeptLogs kept_{parts_.commands.simulated() != nullptr};
   std::string missed_output_;
@@ -328,18 +323,17 @@ class RunningSoak : public Soak {
 Result<Parts> Prepare(const config::Config& config, const config::Soak& soak, const model::SoakSetup& setup,
                       model::Clock clock, const Relaying& relaying, const std::string& path) {
   auto directory = std::make_unique<OwnDirectory>(path);
+  for (const auto& [name, value] : setup.condition.scales)
+    if (!soak.scales.contains(name))
+      return model::Fail(model::Code::kUnavailable, "the soak " + soak.name + " has no scale named " + name);
   std::map<std::string, std::string> settings = setup.settings;
   if (setup.condition.rate > 0) settings["rate"] = std::to_string(setup.condition.rate);
   for (const auto* scales : {&soak.scales, &setup.condition.scales})
     for (const auto& [name, value] : *scales) settings[name] = std::to_string(value);
-  auto clocks = FastClocks::Make(setup.condition.clock_factor, path);
-  if (!clocks) return std::unexpected(clocks.error());
   const bool simulates = clock == model::Clock::kSimulated;
-  if (simulates && clocks->factor() > 1)
-    return model::Fail(model::Code::kInvalidArgument, "faster clocks and simulated time do not go together");
   auto simulated = simulates ? SimulatedClock::Make(path + "/spool", config.root) : nullptr;
   if (!simulated) return std::unexpected(simulated.error());
-  auto commands = SoakCommands::Make(config, soak, settings, *std::move(clocks), *std::move(simulated), path, relaying);
+  auto commands = SoakCommands::Make(config, soak, settings, *std::move(simulated), path, relaying);
   if (!commands) return std::unexpected(commands.error());
   Command command = commands->OfLoad("output");
   UnbufferLoad(soak, command);

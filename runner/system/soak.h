@@ -67,7 +67,7 @@ struct SoakState {
   std::vector<pid_t> of_load = {};  // The processes of the load, as of a moment ago.
   bool event_runs = false;          // The command of an event has not ended yet. This is set in any soak.
   int load_restarts = 0;            // How often the load has ended and was started again.
-  // In simulated time or with a clock factor above 1, in any soak: the first process that does not follow, and why,
+  // In simulated time, in any soak: the first process that does not follow, and why,
   // as "bin/server keeps real time, because it is linked statically". Nothing that such a system does can be judged.
   // For a process with hooks it comes with the first look, for others and for io_uring within seconds. It stays.
   std::string keeps_real_time = {};
@@ -171,13 +171,11 @@ inline const std::atomic<int> kNeverStop = 0;
 
 // Starts the servers, runs `setup`, and returns when the command of `run` has begun. `{name}` is replaced by the
 // setting of that name; the rate of the setup's condition goes before a setting "rate", and that before `soak.rate`.
-// The caller sets the condition's cost. Its clock factor holds for the servers, their `setup` and the commands of events,
-// and for `run` where there are no servers. The times of this header are not faster.
-// Errors: kInvalidArgument  a `{name}` that is no setting; a clock factor that is not from 1 to 1,000, or above 1
-//                           in simulated time;
+// The caller sets the condition's cost.
+// Errors: kInvalidArgument  a `{name}` that is no setting;
 //         kUnavailable      the program cannot be started (names it and what to do); a server or a command of
-//                           `setup` failed (names it, with its command and its output); a library of
-//                           runner/intercept/clocks/ is missing; a server cannot follow simulated time;
+//                           `setup` failed (names it, with its command and its output); the soak lacks a scale;
+//                           a library is missing; a server cannot follow simulated time;
 //         kInterrupted      `stop` rose above 0 while it waited. It must outlive the system.
 model::Result<std::unique_ptr<Soak>> StartSoak(const config::Config& config, const config::Soak& soak,
                                                const model::SoakSetup& setup, RunDirectories& directories,

@@ -26,12 +26,10 @@ using model::Fail;
 using model::Result;
 
 Result<SoakCommands> SoakCommands::Make(const config::Config& config, const config::Soak& soak,
-                                        const Settings& settings, FastClocks clocks,
-                                        std::shared_ptr<SimulatedClock> simulated, const std::string& directory,
-                                        const Relaying& relaying) {
+                                        const Settings& settings, std::shared_ptr<SimulatedClock> simulated,
+                                        const std::string& directory, const Relaying& relaying) {
   SoakCommands made;
   made.soak_ = soak;
-  made.clocks_ = std::move(clocks);
   made.simulated_ = std::move(simulated);
   made.directory_ = directory;
   made.working_directory_ = AbsolutePath(config, soak.dir);
@@ -111,7 +109,7 @@ std::string SoakCommands::Fill(const std::string& text, const config::Server* se
   return config::Fill(text, values);
 }
 
-Command SoakCommands::AtUsualSpeed(const Words& words, const config::Server* server, const std::string& output) const {
+Command SoakCommands::OfSoak(const Words& words, const config::Server* server, const std::string& output) const {
   Command command{words, TargetEnvironment(), working_directory_, directory_ + "/" + output, kNoTimeout};
   for (std::string& word : command.arguments) word = Fill(word, server);
   const auto set = [&](const std::string& name, const std::string& value) {
@@ -136,15 +134,13 @@ Command SoakCommands::AtUsualSpeed(const Words& words, const config::Server* ser
 }
 
 Command SoakCommands::OfSystem(const Words& words, const config::Server* server, const std::string& output) const {
-  Command command = AtUsualSpeed(words, server, output);
-  clocks_.GiveTo(command);
+  Command command = OfSoak(words, server, output);
   if (relay_ && server != nullptr) relay_->GiveTo(server->name, command);
   return command;
 }
 
 Command SoakCommands::OfLoad(const std::string& output) const {
-  Command command =
-      load_clock_factor() > 1 ? OfSystem(soak_.run, nullptr, output) : AtUsualSpeed(soak_.run, nullptr, output);
+  Command command = OfSoak(soak_.run, nullptr, output);
   SetVariable(command.environment, "CSNAKE_KILLED=" + KilledFile());
   if (relay_) relay_->GiveTo(std::string(model::kLoadMember), command);
   return command;
@@ -152,7 +148,7 @@ Command SoakCommands::OfLoad(const std::string& output) const {
 
 Command SoakCommands::OfHelper(const Words& words, const config::Server* server, const std::string& output,
                                int64_t timeout_ns) const {
-  Command command = AtUsualSpeed(words, server, output);
+  Command command = OfSoak(words, server, output);
   SetVariable(command.environment, CSNAKE_ENV_SPOOL "=");
   command.timeout_ns = timeout_ns;
   command.grace_ns = 0;

@@ -17,7 +17,7 @@
 #include "runner/system/ports.h"
 #include "runner/system/relaying.h"
 #include "runner/system/server_folder.h"
-#include "runner/system/soak_clocks.h"
+#include "runner/system/soak.h"
 #include "runner/system/soak_network.h"
 
 namespace csnake::runner {
@@ -33,17 +33,16 @@ class SoakCommands {
   // `simulated`: null for real time. `directory` is that of the run.
   // Errors: those of Check(), ReservedPort, MakeSoakNetwork() and Relay; kUnavailable with WhyNoRelay().
   static model::Result<SoakCommands> Make(const config::Config& config, const config::Soak& soak,
-                                          const Settings& settings, FastClocks clocks,
-                                          std::shared_ptr<SimulatedClock> simulated, const std::string& directory,
-                                          const Relaying& relaying = {});
+                                          const Settings& settings, std::shared_ptr<SimulatedClock> simulated,
+                                          const std::string& directory, const Relaying& relaying = {});
 
   // In the next commands and texts, `server` is the one to which the command or text belongs, or null. `output` names a file.
-  // A part of the system: it is recorded, can be armed, has the system's clocks, and ends by SIGTERM.
+  // A part of the system: it is recorded, can be armed, and ends by SIGTERM.
   // That of a server is a member of the relay, as the load is.
   Command OfSystem(const Words& words, const config::Server* server, const std::string& output) const;
-  // The soak's `run`: as OfSystem(), but beside servers it has no faster clocks.
+  // The soak's `run`, which is a part of the system too.
   Command OfLoad(const std::string& output) const;
-  // A command that prepares or asks the system: it neither counts nor makes a fault, and has no faster clocks.
+  // A command that prepares or asks the system: it neither counts nor makes a fault.
   Command OfHelper(const Words& words, const config::Server* server, const std::string& output,
                    int64_t timeout_ns) const;
   std::string Fill(const std::string& text, const config::Server* server) const;
@@ -69,17 +68,15 @@ class SoakCommands {
   const Settings& settings() const { return settings_; }
   const std::string& directory() const { return directory_; }
   std::string KilledFile() const { return directory_ + "/killed"; }  // It tells the load who is gone for good.
-  const FastClocks& clocks() const { return clocks_; }
-  SimulatedClock* simulated() const { return simulated_.get(); }  // Null in real time.
-  Links* links() const;                                           // Null without a relay.
+  SimulatedClock* simulated() const { return simulated_.get(); }     // Null in real time.
+  Links* links() const;                                              // Null without a relay.
   // On the clock that all its commands have.
   int64_t NowNs() const { return NowNsOn(simulated()); }
   void RestUntil(int64_t end_ns) const { RestUntilOn(simulated(), end_ns); }
-  int load_clock_factor() const { return soak_.servers.empty() ? clocks_.factor() : 1; }
 
  private:
   SoakCommands() = default;
-  Command AtUsualSpeed(const Words& words, const config::Server* server, const std::string& output) const;
+  Command OfSoak(const Words& words, const config::Server* server, const std::string& output) const;
 
   config::Soak soak_;
   std::string directory_;
@@ -89,7 +86,6 @@ class SoakCommands {
   std::map<std::string, Account> accounts_;  // By server.
   std::vector<ReservedPort> ports_;
   SoakNetwork network_;
-  FastClocks clocks_;
   std::shared_ptr<SimulatedClock> simulated_;
   std::shared_ptr<Relay> relay_;
 };

@@ -114,13 +114,11 @@ std::vector<std::string> HealthCommandOf(const config::Soak& soak) {
   return words;
 }
 
-SoakHealth::SoakHealth(const config::Soak& soak, std::string output, Command command, int clock_factor,
-                       const config::Signal* signal)
+SoakHealth::SoakHealth(const config::Soak& soak, std::string output, Command command, const config::Signal* signal)
     : soak_(soak),
       of_signal_(signal != nullptr),
       signal_(signal),
       reader_(signal != nullptr ? MakeSignalReader(*signal) : MakeHealthReader(soak)),
-      real_rate_per_health_(soak.health_counter.empty() ? 1 : clock_factor),
       output_(std::move(output)),
       command_(std::move(command)) {
   command_.printed = command_.output + ".stdout";
@@ -145,7 +143,7 @@ model::Result<void> SoakHealth::Take(std::string_view text, const std::string& f
     return model::Fail(rate.error().code,
                        "the health of the soak \"" + soak_.name + "\" cannot be read. " + rate.error().message);
   if (const std::optional<double>& value = *rate)
-    newest_ = Health{*value / real_rate_per_health_, now_ns, std::max(1U, reader_->TakeReports())};
+    newest_ = Health{*value, now_ns, std::max(1U, reader_->TakeReports())};
   return {};
 }
 

@@ -40,10 +40,8 @@ struct Health {
 class SoakHealth {
  public:
   // `output` is the file that the load prints into; `command` is asked instead when it has arguments.
-  // `clock_factor` is that of the load: a total's rate is per second of the load's clock, like {rate} and a printed rate.
   // With `signal`, which must outlive it, the number is read as that signal's and not as a rate.
-  SoakHealth(const config::Soak& soak, std::string output, Command command, int clock_factor = 1,
-             const config::Signal* signal = nullptr);
+  SoakHealth(const config::Soak& soak, std::string output, Command command, const config::Signal* signal = nullptr);
   SoakHealth(const SoakHealth&) = delete;
   SoakHealth& operator=(const SoakHealth&) = delete;
 
@@ -75,7 +73,6 @@ class SoakHealth {
   bool of_signal_;
   const config::Signal* signal_;
   std::unique_ptr<HealthReader> reader_;
-  int real_rate_per_health_;
   std::string output_;
   int64_t read_to_ = 0;
   bool has_read_all_ = true;

@@ -89,9 +89,7 @@ Result<MakeTrial> TrialMaker(const config::Config& config, Sites& sites, model::
           folders = std::shared_ptr(*std::move(directories)), healthy = std::make_shared<Healthy>(),
           fastest = FirstClock(config),
           controls = std::vector<model::Trial>()](model::TrialPlan plan) mutable -> Result<model::Trial> {
-    plan.clock = plan.setup.condition.clock_factor > 1 ? model::Clock::kReal
-                 : plan.clock == model::Clock::kReal   ? clock
-                                                       : fastest;
+    plan.clock = plan.clock == model::Clock::kReal ? clock : fastest;
     healthy->Learn(plan.setup, TrialsOf(controls, plan.setup));
     const World world = RealWorld(config, sites, *folders, stop);
     healthy->SetOrdinary(plan.setup, ordinary);

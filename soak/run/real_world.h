@@ -58,8 +58,8 @@ inline model::Clock FirstClock(const config::Config& config) { return ClockToRep
 model::Result<void> LearnPrograms(const config::Config& config, const model::SoakSetup& setup, Sites& sites,
                                   const std::atomic<int>& stop);
 
-// Makes trials in fresh systems, one at a time, and stores nothing. A void trial is made again. Faster clocks
-// need real time, whatever `clock` says, and a plan may ask for simulated time. The arguments must outlive the result.
+// Makes trials in fresh systems, one at a time, and stores nothing. A void trial is made again. A plan may ask
+// for simulated time, whatever `clock` says. The arguments must outlive the result.
 // `ordinary`: as Background::failures. Errors: kUnavailable  there is no temporary folder.
 model::Result<MakeTrial> TrialMaker(const config::Config& config, Sites& sites, model::Clock clock,
                                     const std::atomic<int>& stop, std::set<model::Fault> ordinary = {},

@@ -183,8 +183,7 @@ class Recording {
   }
 
   void NoteClocks() {
-    if (const std::string& slow = system_.state().keeps_real_time; !slow.empty())
-      (record_.plan.clock == model::Clock::kSimulated ? record_.needs_real_time : record_.not_made) = slow;
+    if (const std::string& why = system_.state().keeps_real_time; !why.empty()) record_.needs_real_time = why;
   }
 
   // A verdict reads the whole record, and the spans that it compares grow with the watch.

@@ -335,8 +335,8 @@ Result<void> ChangeCost(Started& started, const model::Condition& condition) {
   const auto process = started.system->ProcessOf(condition);
   if (!process) return Fail(Code::kUnavailable, "the soak has no process " + condition.slowed_in);
   started.setup.condition = condition;
-  started.system->soak().SetCost(condition.slowed ? condition.slowed->site : model::SiteId{},
-                                 (condition.cost_ns + condition.clock_factor - 1) / condition.clock_factor, *process);
+  started.system->soak().SetCost(condition.slowed ? condition.slowed->site : model::SiteId{}, condition.cost_ns,
+                                 *process);
   // The next value of health still tells of the time before.
   for (const int64_t end_ns = started.system->state().at_ns + kSecond; started.system->state().at_ns < end_ns;)
     if (auto good = Look(started); !good) return std::unexpected(good.error());

@@ -60,8 +60,7 @@ model::Result<void> LiveCounts::Find(const std::vector<std::string>& paths) {
     processes_.push_back({.pid = static_cast<int>(header.pid),
                           .order = order,
                           .program = ProgramOf(header),
-                          .parent = static_cast<int>(header.parent_pid),
-                          .clock_factor = static_cast<int>(header.clock_factor)});
+                          .parent = static_cast<int>(header.parent_pid)});
     known_.insert(path);
     spools_.emplace(order, std::pair(path, std::move(spool)));
   }

@@ -32,11 +32,10 @@ struct LiveProcess {
   int pid = 0;
   // Of its start among the processes of the run, from 1. Beyond kCannotFollow: no fault can be armed in it.
   uint32_t order = 0;
-  std::string program;   // Absolute path, or the end of a long one.
-  int instance = 0;      // Its how manyth process, by order of start, from 1.
-  bool alive = true;     // And still runs that program.
-  int parent = 0;        // Its parent's pid when it began.
-  int clock_factor = 1;  // How many times faster its clocks run; 0: its runtime is too old to know.
+  std::string program;  // Absolute path, or the end of a long one.
+  int instance = 0;     // Its how manyth process, by order of start, from 1.
+  bool alive = true;    // And still runs that program.
+  int parent = 0;       // Its parent's pid when it began.
 
   bool operator==(const LiveProcess&) const = default;
 };

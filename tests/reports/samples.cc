@@ -151,8 +151,8 @@ model::Confirmation& MakeConditional(Sample& sample, const model::Condition& con
   cycle.reason = model::Reason::kStayedUnderCondition;
   model::Confirmation& outage = sample.findings.confirmations.back();
   outage.setup.condition = condition;
-  outage.trigger.length_ns = 8 * kSecond / condition.clock_factor;
-  outage.recovered_ns = 4 * kSecond / condition.clock_factor;
+  outage.trigger.length_ns = 8 * kSecond;
+  outage.recovered_ns = 4 * kSecond;
   return outage;
 }
 
@@ -247,12 +247,6 @@ Sample UnderRate() {
   return sample;
 }
 
-Sample UnderFasterClocks() {
-  Sample sample = Cascade(false);
-  MakeConditional(sample, {.clock_factor = 8});
-  return sample;
-}
-
 Sample PutToTheTest() {
   Sample sample;
   const auto faults = AddSteps(sample, 3);
@@ -300,7 +294,7 @@ Sample Hostile() {
   Explain(sample, faults[1], faults[2], faults[0]);
   sample.findings.confirmations.front().log = {{.text = "</code><script>\n::error::x `", .per_second = 1}};
   sample.findings.confirmations.front().setup = {"<soak>\n\n# x", {{"`a`", "]]>"}}};
-  MakeConditional(sample, {.slowed = faults[0], .cost_ns = 1'596'000, .clock_factor = 2}).vulnerability = CostLevels();
+  MakeConditional(sample, {.slowed = faults[0], .cost_ns = 1'596'000}).vulnerability = CostLevels();
   sample.judged[sample.findings.clusters.front().id] = {
       .status = Status::kSuppressed, .reason = "</p><script>\n\n```\n\xff", .owner = "@all"};
   return sample;

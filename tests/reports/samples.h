@@ -41,8 +41,6 @@ Sample WithoutCause(model::Explanation explanation);
 Sample UnderCost();
 // The same at a rate of 4,000 instead of 1,000, where the load tool gave up at 5,000.
 Sample UnderRate();
-// The same on clocks that ran 8 times faster.
-Sample UnderFasterClocks();
 // Three plausible findings: the system survived the first, no soak reaches the second, and the third is untested.
 Sample PutToTheTest();
 // An outage and three cycles, with a verdict of the gate on each, and two findings that are gone.

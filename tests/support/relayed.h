@@ -103,7 +103,7 @@ class Relayed {
     like.env["PORT"] = "{port:any}";  // Otherwise the system would get a network of its own.
     for (const char* name : {"a", "b"}) soak.servers.emplace_back(like).name = name;
     auto clock = simulates ? OrThrow(runner::SimulatedClock::Make(directory_ + "/spool", "/")) : nullptr;
-    commands_ = OrThrow(runner::SoakCommands::Make(config, soak, {}, {}, std::move(clock), directory_, relaying));
+    commands_ = OrThrow(runner::SoakCommands::Make(config, soak, {}, std::move(clock), directory_, relaying));
   }
 
   runner::Command CommandOf(const std::string& name) {

@@ -28,6 +28,12 @@
 #define CSNAKE_WOKEN (-2)       /* It has. The signal is lost if it came just before the wait, */
 #define CSNAKE_WOKEN_TWICE (-3) /* so a thread that is then found asleep gets it again. */
 
+/* The hooks ask for these clocks through clock_gettime, because that works however the program was linked. Without the
+ * library the kernel refuses their numbers. The nanoseconds of the first are its number; a sleep on it is one on
+ * CLOCK_MONOTONIC that is no point of cancellation. Only hooks that cannot follow simulated time ask for the second. */
+#define CSNAKE_CLOCK_SIMULATED 0x435304
+#define CSNAKE_CLOCK_UNSUPPORTED 0x435302
+
 /* Why a process cannot follow the clock. */
 #define CSNAKE_HAS_OLD_RUNTIME 1
 #define CSNAKE_USES_IO_URING 2

@@ -349,7 +349,6 @@ components:
         rate: {type: integer}
         rate_today: {type: integer}
         scales: {type: object, additionalProperties: {type: integer}, description: The scales that have another value}
-        clock_factor: {type: integer}
     Account:
       type: object
       description: An outage in the sentences of `csnake show`.
@@ -461,7 +460,6 @@ components:
         sustaining_loop: {$ref: "#/components/schemas/SustainingLoop"}
         condition: {$ref: "#/components/schemas/Condition"}
         clock: {$ref: "#/components/schemas/Clock"}  # Of the fresh systems with the trigger.
-        clock_factor: {type: integer, description: "The system's clocks ran so many times faster. They show all durations but that of `timeline`."}
     SustainingLoop:
       type: object
       description: What sustains an outage, as far as it was measured (docs/formats.md#outages). All text is plain.
@@ -678,7 +676,6 @@ components:
         persists: {type: array, items: {$ref: "#/components/schemas/SiteId"}}
         role: {type: string, enum: [sweep, confirm, control, knock-out, bisect, capacity, long watch, force, larger, log watch], description: "The outcome of `capacity` and `force` says nothing about an outage. The trigger of `capacity` is the loop with a rising cost."}
         condition: {$ref: "#/components/schemas/Condition"}
-        clock_factor: {type: integer}
         clock: {$ref: "#/components/schemas/Clock"}
         simulated_ms: {type: number, description: "From the trigger to the verdict; 0 in real time"}
         real_ms: {type: number, description: The same in real time}

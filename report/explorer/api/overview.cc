@@ -53,7 +53,7 @@ Value DamageOf(const Snapshot& snapshot) {
   for (const model::Damage& damage : snapshot.findings.damage)
     json.push_back({{"soak", damage.setup.name},
                     {"settings", damage.setup.settings},
-                    {"trigger", report::TriggerJson(report::OnSystemClocks(damage.setup, damage.trigger))},
+                    {"trigger", report::TriggerJson(damage.trigger)},
                     {"words", report::WordsOf(snapshot.catalogue, damage)}});
   return json;
 }

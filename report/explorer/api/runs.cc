@@ -100,15 +100,14 @@ Value TrialValue(const model::Catalogue& catalogue, const model::Trial& trial, b
   for (const model::Fault& fault : trial.persists) persists.push_back(model::ToHex(fault.site.value));
   Value json = {{"soak", trial.setup.name},
                 {"settings", trial.setup.settings},
-                {"trigger", report::TriggerJson(report::OnSystemClocks(trial.setup, trial.trigger))},
+                {"trigger", report::TriggerJson(trial.trigger)},
                 {"persists", std::move(persists)},
                 {"repeat", trial.repeat},
                 {"fresh", trial.fresh},
                 {"outcome", model::ToName(trial.outcome)},
-                {"watched_ms", Milliseconds(report::OnSystemClocks(trial.setup, trial.watched_ns))}};
+                {"watched_ms", Milliseconds(trial.watched_ns)}};
   json.update(Value(report::TrialDetailsJson(catalogue, trial)));
-  if (model::IsBack(trial.outcome))
-    json["recovery_ms"] = Milliseconds(report::OnSystemClocks(trial.setup, trial.recovery_ns));
+  if (model::IsBack(trial.outcome)) json["recovery_ms"] = Milliseconds(trial.recovery_ns);
   if (!trial.setup.condition.IsNone()) json["under"] = report::PhraseOf(catalogue, trial.setup.condition);
   if (trial.borne && trial.role == model::TrialRole::kCapacity)
     json["bore"] = report::WordsOf(*trial.borne, trial.trigger);

@@ -1,4 +1,4 @@
-/* runner/intercept/clocks/derived.c — replaced functions that only call other replaced ones, for both libraries.
+/* runner/intercept/clocks/derived.c — replaced functions that only call other replaced ones.
  *
  * The C library calls its own functions directly, so each needs a replacement. */
 #include <errno.h>

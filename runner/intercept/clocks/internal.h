@@ -1,4 +1,4 @@
-/* runner/intercept/clocks/internal.h — what the two libraries share. */
+/* runner/intercept/clocks/internal.h — what the files of this library share. */
 #ifndef CSNAKE_RUNTIME_CLOCKS_INTERNAL_H_
 #define CSNAKE_RUNTIME_CLOCKS_INTERNAL_H_
 
@@ -62,7 +62,7 @@ static inline int IsTime(const struct timespec* time) {
          time->tv_nsec < kNsPerSecond;
 }
 
-/* Each library has the rest in its own way. */
+/* simulated/ */
 
 /* How far the program's clocks are ahead of the real ones. */
 int64_t LeadNs(void);

@@ -1,4 +1,4 @@
-/* runner/intercept/clocks/next.c — the C library's own functions and clocks, for both libraries. Everything here may run before
+/* runner/intercept/clocks/next.c — the C library's own functions and clocks. Everything here may run before
  * the constructors, inside malloc and in a signal handler. */
 #include <dlfcn.h>
 #include <errno.h>

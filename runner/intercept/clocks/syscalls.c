@@ -1,4 +1,4 @@
-/* runner/intercept/clocks/syscalls.c — the same calls, made through syscall(), for both libraries. The C library has no
+/* runner/intercept/clocks/syscalls.c — the same calls, made through syscall(). The C library has no
  * function for a futex, so libstdc++, Abseil and Rust wait in this way. */
 #include <errno.h>
 #include <linux/futex.h>

@@ -82,11 +82,6 @@ class Restricted(unittest.TestCase):
         if os.geteuid() == 0:
             self.assert_as_plain("./hooked", "chroot_exec")
 
-    def test_so_does_one_with_faster_clocks(self) -> None:
-        for way in "strict", "filter", "filter_threads":
-            self.assert_as_plain("./hooked", way, CSNAKE_CLOCKS="2:1",
-                                 LD_PRELOAD=str(BIN.parent / "lib/libcsnake_clocks.so"))
-
     def test_its_data_stay_in_one_segment(self) -> None:
         """With two, valgrind reads none of its symbols."""
         self.assertEqual(len(re.findall(r"LOAD .* RW ", self.call("llvm-readelf-22", "-lW", "hooked").stdout)), 1)

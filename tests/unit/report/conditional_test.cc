@@ -210,9 +210,8 @@ TEST(ProductionTest, ASteadyCostIsToldByItsUtilisationAndItsLoad) {
 
 TEST(ProductionTest, TheMostOrdinaryConditionRanksFirst) {
   using enum model::Activity;
-  std::vector samples = {
-      Cascade(false), Stressed(kRead, 3e6, 2'000),   Stressed(kRead, 3e6, 20'000), UnderCost(),
-      UnderRate(),    Stressed(kWrite, 1e8, 0, 1e9), UnderFasterClocks(),          Stressed(kSync, 9e6, 0, 1e7)};
+  std::vector samples = {Cascade(false), Stressed(kRead, 3e6, 2'000),   Stressed(kRead, 3e6, 20'000), UnderCost(),
+                         UnderRate(),    Stressed(kWrite, 1e8, 0, 1e9), Stressed(kSync, 9e6, 0, 1e7)};
   for (size_t i = 1; i < samples.size(); ++i)
     EXPECT_LT(disturb::RankInProduction(OutageIn(samples[i - 1])), disturb::RankInProduction(OutageIn(samples[i])))
         << i;
@@ -238,18 +237,6 @@ TEST(ConditionalTest, TheJsonOfACostHasNoFigureInTheUnitOfARate) {
   EXPECT_EQ(soak["condition"]["cost_today_ns"], 4000);
   EXPECT_EQ(soak["vulnerability"]["share"], 0.17);
   for (const char* field : {"capacity", "heals_below", "clock_factor"}) EXPECT_FALSE(soak.contains(field)) << field;
-}
-
-TEST(ConditionalTest, FasterClocksGiveTheDurationsThatTheSystemSaw) {
-  const Sample sample = UnderFasterClocks();
-  EXPECT_TRUE(Has(WordsIn(sample), "does not recover from a stall of 8.0 s"));
-  EXPECT_TRUE(Has(WordsIn(sample), "a machine 8 times slower, so the finding is conditional until it is repeated"));
-  const json soak = SoakIn(sample);
-  EXPECT_EQ(soak["clock_factor"], 8);
-  EXPECT_EQ(soak["trigger"]["ms"], 8000);
-  EXPECT_EQ(soak["stayed_ms"], 8000);
-  EXPECT_EQ(soak["recovered_ms"], 4000);
-  for (const Format& format : Formats()) EXPECT_FALSE(Has(format.render(sample.subject()), "1.0 s")) << format.name;
 }
 
 TEST(ConditionalTest, NoFormatCallsItConfirmedOrFailsWithoutAGate) {
@@ -338,16 +325,16 @@ TEST(TrialsTest, IdsDifferByConditionAndACapacityTrialSaysWhatItBore) {
   const model::Condition cost = OutageIn(sample).setup.condition;
   std::set<std::string> ids;
   for (const model::Condition& condition :
-       {model::Condition{}, {.rate = 2}, {.clock_factor = 2}, cost, {.slowed = cost.slowed, .cost_ns = 2}})
+       {model::Condition{}, {.rate = 2}, {.scales = {{"rows", 2}}}, cost, {.slowed = cost.slowed, .cost_ns = 2}})
     EXPECT_TRUE(ids.insert(IdOf({.setup = {"writers", {}, condition}, .trigger = {}})).second);
-  const model::Trial trial{.setup = {"writers", {}, {.clock_factor = 2}},
+  const model::Trial trial{.setup = {"writers", {}, {.scales = {{"rows", 2}}}},
                            .trigger = {.fault = cost.slowed},
                            .outcome = model::Outcome::kStayed,
                            .role = model::TrialRole::kCapacity,
                            .borne = model::Borne{.load = 500, .cost_ns = 2'000'000, .today_ns = 4000}};
   const std::string text = TrialList(sample.catalogue, {trial});
   EXPECT_TRUE(text.starts_with("measured")) << text;
-  EXPECT_TRUE(Has(text, "with clocks 2 times faster: rising latency in the loop in blockstore::NameNode::Replicate"));
+  EXPECT_TRUE(Has(text, "with rows = 2: rising latency in the loop in blockstore::NameNode::Replicate"));
   EXPECT_TRUE(Has(text, "sustained: a load of 500 with an injected latency of 2 ms per iteration (today 4 µs)"));
   EXPECT_EQ(TrialDetailsJson(sample.catalogue, trial)["borne"]["cost_ns"], 2'000'000);
   model::Trial overloaded = trial;

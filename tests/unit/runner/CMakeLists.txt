@@ -12,12 +12,12 @@ target_sources(runner_test PRIVATE health_pattern_test.cc test_rules_test.cc tim
 target_sources(runner_test PRIVATE output_test.cc suspensions_test.cc)
 add_dependencies(runner_test fake_target fake_system)
 
-# Faster clocks and simulated time. A sanitizer permits no static program.
+# Simulated time. A sanitizer permits no static program.
 add_executable(timed_waits timed_waits.cc)
 target_link_libraries(timed_waits PRIVATE csnake_options csnake::rt)
 add_executable(simulated_cases simulated_cases.cc)
 target_link_libraries(simulated_cases PRIVATE csnake_options)
-target_sources(runner_test PRIVATE simulated_clock_test.cc soak_clocks_test.cc)
+target_sources(runner_test PRIVATE simulated_clock_test.cc)
 set(clock_programs TIMED_WAITS="$<TARGET_FILE:timed_waits>" SIMULATED_CASES="$<TARGET_FILE:simulated_cases>")
 add_dependencies(runner_test simulated_cases timed_waits)
 if(NOT CMAKE_C_FLAGS MATCHES "-fsanitize")
@@ -27,7 +27,7 @@ if(NOT CMAKE_C_FLAGS MATCHES "-fsanitize")
   list(APPEND clock_programs FAKE_STATIC_SYSTEM="$<TARGET_FILE:fake_static_system>")
   add_dependencies(runner_test fake_static_system)
 endif()
-set_source_files_properties(simulated_clock_test.cc soak_clocks_test.cc PROPERTIES COMPILE_DEFINITIONS "${clock_programs}")
+set_source_files_properties(simulated_clock_test.cc PROPERTIES COMPILE_DEFINITIONS "${clock_programs}")
 
 add_executable(stressed stressed.c)
 target_compile_options(stressed PRIVATE -fno-sanitize=all)

@@ -244,6 +244,16 @@ TEST_F(Simulated, TheTimeLimitIsOnItAndItEndsWithTheLastProcess) {
   EXPECT_LT(clock_->Use().simulated_ns, 101 * kSecond);
 }
 
+TEST_F(Simulated, TheUsersPreloadedLibrariesComeFirstAndTheAddressSanitizerKeepsItsOptions) {
+  Command command = CommandOf({"true"});
+  command.environment = {"LD_PRELOAD=a.so b.so", "ASAN_OPTIONS=detect_leaks=0"};
+  clock_->GiveTo(command);
+  EXPECT_EQ(std::ranges::count_if(command.environment,
+                                  [](const std::string& one) { return one.starts_with("LD_PRELOAD=a.so b.so:/"); }),
+            1);
+  EXPECT_EQ(std::ranges::count(command.environment, "ASAN_OPTIONS=verify_asan_link_order=0:detect_leaks=0"), 1);
+}
+
 TEST_F(Simulated, WhoCannotFollowIsNamedWithTheReason) {
   EXPECT_TRUE(
       RefusalOf({"env", "-i", "/bin/sleep", "1"})

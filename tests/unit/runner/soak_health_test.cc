@@ -237,7 +237,7 @@ TEST_F(SoakHealthTest, NoReportIsLostInMuchOutput) {
   const std::string chatter = std::string(800'000, '-') + "\n";
   std::ofstream(output_) << "ops 90\n" << chatter << chatter << "ops 10\nops 20\n" << chatter << chatter;
   const config::Signal lag{.name = "lag", .line = "ops {number}", .at_most = 50};
-  SoakHealth health(Pattern("ops {number}"), output_, {}), signal(Pattern(lag.line), output_, {}, 1, &lag);
+  SoakHealth health(Pattern("ops {number}"), output_, {}), signal(Pattern(lag.line), output_, {}, &lag);
   ASSERT_TRUE(health.Look(kSecond) && signal.Look(kSecond));
   EXPECT_EQ(health.newest().value_or(Health{}).value, 40);
   EXPECT_EQ(health.newest().value_or(Health{}).reports, 3U);

@@ -1,5 +1,4 @@
-// A program for soak_clocks_test.cc, which runs it with clocks that are 1,000 times faster, and for
-// simulated_clock_test.cc.
+// A program for simulated_clock_test.cc.
 //
 //   timed_waits waits   makes each kind of wait last a minute, all at once, and prints a line for each
 //   timed_waits rest    checks clocks, and what calls tell about the time that is left

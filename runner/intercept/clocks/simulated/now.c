@@ -8,7 +8,6 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include "instrument/hooks/clocks/clocks.h"
 #include "wait.h"
 
 /* Asking the kernel for a thread's processor time is a system call. So real time stands in for it over short steps, up
@@ -153,8 +152,7 @@ struct timespec FastNow(clockid_t clock) {
 }
 
 int clock_gettime(clockid_t clock, struct timespec* now) {
-  /* A runtime that knows this library does not ask for the factor. */
-  if (clock == CSNAKE_CLOCK_FACTOR) Refuse(CSNAKE_HAS_OLD_RUNTIME, NULL);
+  if (clock == CSNAKE_CLOCK_UNSUPPORTED) Refuse(CSNAKE_HAS_OLD_RUNTIME, NULL);
   if (!Clock() || (clock != CSNAKE_CLOCK_SIMULATED && !IsFast(clock))) return ReadClock(clock, now);
   *now = IsFast(clock) ? FastNow(clock) : (struct timespec){0, CSNAKE_CLOCK_SIMULATED};
   return 0;

@@ -16,7 +16,6 @@
 #include <threads.h>
 #include <unistd.h>
 
-#include "instrument/hooks/clocks/clocks.h"
 #include "wait.h"
 
 #define OPEN(signals) WithoutWake(signals, &(sigset_t){{0}})

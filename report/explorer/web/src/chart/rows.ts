@@ -30,18 +30,18 @@ const mostPoints = 300;
 const kilobytesPerCount = 1.024;
 const goodput = 'Goodput';
 
-export function spansOfTimeline(timeline: Timeline, clockFactor: number): { whole: Span; trigger: Span } {
-  const [begin = 0, end = 0] = timeline.trigger, seconds = (timeline.window_ms * clockFactor) / 1000;
+export function spansOfTimeline(timeline: Timeline): { whole: Span; trigger: Span } {
+  const [begin = 0, end = 0] = timeline.trigger, seconds = timeline.window_ms / 1000;
   const windows = Math.max(1, ...timeline.rates.map((one) => one.per_second.length));
   return { whole: { from: -begin * seconds, to: (windows - begin) * seconds }, trigger: { from: 0, to: (end - begin) * seconds } };
 }
 
 // Neighbouring windows are averaged, because a single short window mostly shows noise.
-function pointsOf(timeline: Timeline, values: number[], clockFactor: number): Points {
+function pointsOf(timeline: Timeline, values: number[]): Points {
   const each = Math.max(1, Math.ceil(values.length / mostPoints)), points: Points = [];
   for (let i = 0; i < values.length; i += each) {
     const part = values.slice(i, i + each), end = i + part.length - (timeline.trigger[0] ?? 0);
-    points.push([(end * timeline.window_ms * clockFactor) / 1000, part.reduce((sum, value) => sum + value, 0) / part.length]);
+    points.push([(end * timeline.window_ms) / 1000, part.reduce((sum, value) => sum + value, 0) / part.length]);
   }
   return points;
 }
@@ -51,7 +51,7 @@ const nameOfRate = (fault: Fault): Phrase =>
   (fault.kind === 'delay' && !fault.activity ? ['Work in ', { code: nameOf(fault) }] : capital(phraseOf(fault)));
 
 // A finding's text quotes the `measured` rates, which rest on longer observation than a timeline. So the summaries use them too.
-export function groupsOfTimeline(timeline: Timeline, clockFactor: number, faultOf: (site: string) => Fault | undefined, measured: Measured = []): Group[] {
+export function groupsOfTimeline(timeline: Timeline, faultOf: (site: string) => Fault | undefined, measured: Measured = []): Group[] {
   return timeline.rates.map(({ site, value, per_second: counts }) => {
     const known = site ? faultOf(site) : undefined, fault = known && { ...known, value: value ?? known.value };
     const inBytes = ['read', 'write', 'bandwidth', 'transfer'].includes(fault?.activity ?? ''), unit = inBytes ? 'kB ' : '';
@@ -60,27 +60,25 @@ export function groupsOfTimeline(timeline: Timeline, clockFactor: number, faultO
     return {
       name: site === null ? [goodput] : fault ? nameOfRate(fault) : [`Site ${site}`],
       detail: fault && placeOf(fault),
-      rows: [{ unit: `${unit}per second`, trial: pointsOf(timeline, values, clockFactor), control: [], lasting: site !== null, summary: rise(scale * before, scale * after, unit) }],
+      rows: [{ unit: `${unit}per second`, trial: pointsOf(timeline, values), control: [], lasting: site !== null, summary: rise(scale * before, scale * after, unit) }],
     };
   });
 }
 
 // `service` is what clients saw. A member is a lane with a log. `event` names the fault of a trial that stored no list of faults.
-export function groupsOfLanes(lanes: Lanes, clockFactor: number, event: string): { service: Group[]; members: Group[]; faults: Span[] } {
-  const scaled = (points: Points) => points.map(([at = 0, value = 0]) => [at * clockFactor, value]);
-  const rowsOf = (lines: Row[]) => lines.map(({ trial, control, ...row }) => ({ ...row, trial: scaled(trial), control: scaled(control) }));
+export function groupsOfLanes(lanes: Lanes, event: string): { service: Group[]; members: Group[]; faults: Span[] } {
   const several = (lanes.faults?.length ?? 0) > 1 ? lanes.faults : undefined;
   const faults = (several ?? [{ kind: event, victims: lanes.lanes.filter((lane) => lane.struck).map((lane) => lane.name), from_s: 0, to_s: lanes.trigger_s }])
-    .map((fault) => ({ ...fault, from: fault.from_s * clockFactor, to: fault.to_s * clockFactor }));
+    .map((fault) => ({ ...fault, from: fault.from_s, to: fault.to_s }));
   const ofService = lanes.lanes.filter((lane) => lane.log === undefined);
   const ofLoad = (lanes.load ?? []).map(({ name, lines }) => ({ name, lines: lines.map((line) => ({ ...line, punctual: true })) }));
-  const named = (lane: { name: string; lines: Row[] }): Group => ({ name: capital([lane.name === 'health' ? goodput : lane.name]), rows: rowsOf(lane.lines) });
+  const named = (lane: { name: string; lines: Row[] }): Group => ({ name: capital([lane.name === 'health' ? goodput : lane.name]), rows: lane.lines });
   return {
     faults,
     service: [...ofService.filter((lane) => lane.name === 'health'), ...ofLoad, ...ofService.filter((lane) => lane.name !== 'health')].map(named),
     members: lanes.lanes.filter((lane) => lane.log !== undefined && (lane.lines.length > 0 || lane.struck)).map((lane) => {
       const hits = faults.filter((fault) => fault.victims.includes(lane.name));
-      return { name: [lane.name], detail: lane.roles?.join(', '), hits, hitBy: [...new Set(hits.map((fault) => fault.kind))].join(', '), rows: rowsOf(lane.lines) };
+      return { name: [lane.name], detail: lane.roles?.join(', '), hits, hitBy: [...new Set(hits.map((fault) => fault.kind))].join(', '), rows: lane.lines };
     }),
   };
 }

@@ -6,12 +6,12 @@
   import Phrase from '../marks/phrase.svelte';
   import { triggerPhrase } from '../words/phrases';
 
-  interface Props { timeline: Timeline; trigger: Soak['trigger']; clockFactor?: number; faultOf: (site: string) => Fault | undefined; measured: Measured }
-  let { timeline, trigger, clockFactor = 1, faultOf, measured }: Props = $props();
-  const spans = $derived(spansOfTimeline(timeline, clockFactor));
+  interface Props { timeline: Timeline; trigger: Soak['trigger']; faultOf: (site: string) => Fault | undefined; measured: Measured }
+  let { timeline, trigger, faultOf, measured }: Props = $props();
+  const spans = $derived(spansOfTimeline(timeline));
 </script>
 
-<TimeAxis groups={groupsOfTimeline(timeline, clockFactor, faultOf, measured)} whole={spans.whole} faults={[spans.trigger]} />
+<TimeAxis groups={groupsOfTimeline(timeline, faultOf, measured)} whole={spans.whole} faults={[spans.trigger]} />
 <p class="muted">Shaded: <Phrase phrase={triggerPhrase(trigger, trigger.site ? faultOf(trigger.site) : undefined)} />. The observation window follows.</p>
 
 <style>

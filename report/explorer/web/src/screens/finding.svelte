@@ -101,7 +101,7 @@
         {#if soak}
           {#if soak.sustaining_loop}<div class="timeline"><SustainingLoop loop={soak.sustaining_loop} /></div>{/if}
           <div class="timeline">
-            <SoakTimeline timeline={{ ...soak.timeline, rates: drawn }} trigger={soak.trigger} clockFactor={soak.clock_factor} faultOf={siteFor}
+            <SoakTimeline timeline={{ ...soak.timeline, rates: drawn }} trigger={soak.trigger} faultOf={siteFor}
               measured={[...soak.failures ?? [], ...soak.work ?? []]} />
           </div>
         {/if}

@@ -10,20 +10,19 @@
 
   let { trial, faultOf }: { trial: Trial; faultOf: (site: string) => Fault | undefined } = $props();
   const answer = answerOf(() => api.lanes(trial.id));
-  const factor = $derived(trial.clock_factor ?? 1);
-  // A saved page and a trial of an early release have no lanes, but they have the stored timeline.
+  // A saved page and a trial without a record have no lanes, but they have the stored timeline.
   const lanes = $derived(answer.value?.lanes.length ? answer.value : undefined);
   const timeline = $derived(isProbe(trial) || !trial.timeline?.rates.length ? undefined : trial.timeline);
   const chart = $derived.by(() => {
     if (lanes) {
-      const { service, members, faults } = groupsOfLanes(lanes, factor, trial.trigger.event ?? 'the trigger');
+      const { service, members, faults } = groupsOfLanes(lanes, trial.trigger.event ?? 'the trigger');
       const rates = timeline?.rates.filter(({ site }) => site !== null && trial.persists?.includes(site)) ?? [];
-      const lasting = timeline ? groupsOfTimeline({ ...timeline, rates }, factor, faultOf) : [];
-      return { groups: [...service, ...lasting, ...members], faults, whole: { from: Math.floor(lanes.from_s * factor), to: Math.max(1, Math.ceil(lanes.to_s * factor)) } };
+      const lasting = timeline ? groupsOfTimeline({ ...timeline, rates }, faultOf) : [];
+      return { groups: [...service, ...lasting, ...members], faults, whole: { from: Math.floor(lanes.from_s), to: Math.max(1, Math.ceil(lanes.to_s)) } };
     }
     if (!timeline) return undefined;
-    const { whole, trigger } = spansOfTimeline(timeline, factor);
-    return { groups: groupsOfTimeline(timeline, factor, faultOf), faults: [trigger], whole };
+    const { whole, trigger } = spansOfTimeline(timeline);
+    return { groups: groupsOfTimeline(timeline, faultOf), faults: [trigger], whole };
   });
   const hasTrigger = $derived(!isProbe(trial) && Boolean(trial.trigger.event ?? trial.trigger.site));
   const logs = $derived((lanes?.lanes ?? []).filter((lane) => lane.log !== undefined));
@@ -49,7 +48,7 @@
       <input type="range" min={chart.whole.from} max={chart.whole.to} step="0.1" value={moment ?? 0} oninput={(input) => (moment = input.currentTarget.valueAsNumber)} />
       <span>{moment ?? 0} s</span>
     </label>
-    {#if moment !== undefined}{#each logs as lane, i (i)}<LogAt name={lane.name} log={lane.log ?? ''} moment={moment / factor} />{/each}{/if}
+    {#if moment !== undefined}{#each logs as lane, i (i)}<LogAt name={lane.name} log={lane.log ?? ''} {moment} />{/each}{/if}
   {/if}
 {/if}
 
