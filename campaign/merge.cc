@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "campaign/impact/stale.h"
-#include "runner/tests/profile.h"
 #include "store/campaign/sweeps.h"
 #include "store/campaign/trial_key.h"
 
@@ -56,16 +55,15 @@ Result<void> MergeWorkloads(const std::vector<store::Workload>& in, store::Campa
   const auto stored = out.ReadWorkloads();
   if (!stored) return std::unexpected(stored.error());
   const auto weight = [](const store::Workload& one) {
-    return one.excluded == runner::kNotRunYet || one.excluded == runner::kTooFewRuns || one.excluded == runner::kCutOff
-               ? 0
-           : one.excluded.empty() ? 1
-                                  : 2;
+    return one.Waits() || one.exclusion == store::Exclusion::kCutOff ? 0 : one.excluded.empty() ? 1 : 2;
   };
   std::map<std::string, store::Workload> by_name;
   for (const auto* workloads : {&*stored, &in})
     for (const store::Workload& workload : *workloads) {
       store::Workload& known = by_name.try_emplace(workload.name, workload).first->second;
-      if (weight(workload) > weight(known)) known.excluded = workload.excluded;
+      if (weight(workload) <= weight(known)) continue;
+      known.excluded = workload.excluded;
+      known.exclusion = workload.exclusion;
     }
   std::vector<store::Workload> all;
   for (auto& [name, workload] : by_name) all.push_back(std::move(workload));

@@ -1,4 +1,4 @@
-// model/status.h — how every room reports failure.
+// model/status.h — how every module reports failure.
 //
 // A function that can fail returns Result<T>. The message says what was tried, on which object, and what to do
 // next; the code is for programs. The set of codes is closed: a new way to fail picks the nearest one.
@@ -22,9 +22,17 @@ enum class Code {
   kInternal,         // A defect of CSnake.
 };
 
+// The causes of kUnavailable that a caller reacts to. No caller reads a message.
+enum class Cause {
+  kOther,
+  kKeepsRealTime,  // A process cannot follow simulated time.
+  kNoSuchProcess,  // A soak lacks the process that a stress names.
+};
+
 struct Error {
   Code code = Code::kInternal;
   std::string message;
+  Cause cause = Cause::kOther;
 };
 
 template <typename T>
@@ -32,6 +40,10 @@ using Result = std::expected<T, Error>;
 
 inline std::unexpected<Error> Fail(Code code, std::string message) {
   return std::unexpected(Error{code, std::move(message)});
+}
+
+inline std::unexpected<Error> Fail(Cause cause, std::string message) {
+  return std::unexpected(Error{Code::kUnavailable, std::move(message), cause});
 }
 
 }  // namespace csnake::model

@@ -8,10 +8,11 @@ add_library(csnake_schema STATIC ${schema_sources} ${schema_headers})
 target_include_directories(csnake_schema SYSTEM PUBLIC ${CMAKE_CURRENT_BINARY_DIR})
 target_link_libraries(csnake_schema PUBLIC protobuf::libprotobuf-lite)
 
-csnake_library(store SOURCES campaign/activity.cc campaign/analysis_cache.cc programs/binary_catalogue.cc campaign/campaign.cc campaign/convert.cc campaign/convert_record.cc campaign/convert_trial.cc campaign/internal/convert_plan.cc upgrade/earlier_trial.cc campaign/internal/convert_fault.cc programs/elf_file.cc campaign/folder.cc campaign/inputs.cc spool/live_counts.cc spool/live_margins.cc spool/live_spool.cc programs/loader_search.cc spool/losses.cc replace_file.cc campaign/run_key.cc spool/spool_checks.cc spool/spool_merge.cc
+csnake_library(store SOURCES campaign/activity.cc campaign/analysis_cache.cc programs/binary_catalogue.cc campaign/campaign.cc campaign/convert.cc campaign/convert_record.cc campaign/convert_trial.cc campaign/internal/convert_plan.cc campaign/internal/convert_fault.cc programs/elf_file.cc campaign/folder.cc campaign/inputs.cc spool/live_counts.cc spool/live_margins.cc spool/live_spool.cc programs/loader_search.cc spool/losses.cc replace_file.cc campaign/run_key.cc spool/spool_checks.cc spool/spool_merge.cc
                spool/spool_reader.cc campaign/subset_reader.cc campaign/trial_key.cc campaign/write_lock.cc
                campaign/internal/checked.cc campaign/internal/checksum.cc campaign/internal/database.cc campaign/internal/digest.cc campaign/internal/engine.cc campaign/internal/files.cc campaign/internal/repeats.cc campaign/internal/seal.cc campaign/internal/unsealed.cc
                PUBLIC csnake::model PRIVATE csnake_schema RocksDB::rocksdb-shared xxhash)
+target_sources(csnake_store PRIVATE upgrade/campaign.cc upgrade/catalogue.cc upgrade/setup.cc upgrade/trials.cc)
 # What spares reading the runs again.
 target_sources(csnake_store PRIVATE campaign/usual.cc campaign/internal/cache_file.cc campaign/internal/run_index.cc)
 # Records for the verdict.

@@ -111,7 +111,7 @@ Result<std::vector<std::string>> TestsOfGrowingWork(const store::Campaign& campa
   if (!workloads) return std::unexpected(workloads.error());
   std::vector<runner::WorkloadProfile> profiles;
   for (const store::Workload& workload : *workloads) {
-    if (!workload.excluded.empty() && workload.excluded != runner::kTooFewRuns) continue;
+    if (!workload.excluded.empty() && workload.exclusion != store::Exclusion::kTooFewRuns) continue;
     auto profile = ReadProfile(campaign, *catalogue, workload.name);
     if (!profile) return std::unexpected(profile.error());
     profiles.push_back(*std::move(profile));

@@ -60,26 +60,22 @@ std::set<std::string> UnescapeFrom(const std::vector<std::string_view>& fields, 
   return texts;
 }
 
-bool DecodeOpenSite(const std::vector<std::string_view>& f, bool has_roles, Across& part) {
-  const size_t names = has_roles ? 7 : 5;
+bool DecodeOpenSite(const std::vector<std::string_view>& f, Across& part) {
+  const size_t names = 7;
   if (f.size() < names) return false;
   const auto id = FromHex(f[1]);
-  const auto role = has_roles ? DecodeRole(f[5]) : RoleOfVersion4(Unescape(f[2]));
-  const auto otherwise = has_roles ? DecodeRole(f[6]) : RoleOfVersion4(Unescape(f[4]));
+  const auto role = DecodeRole(f[5]);
+  const auto otherwise = DecodeRole(f[6]);
   if (!id || !role || !otherwise) return false;
   part.open[SiteId{*id}] = {UnescapeFrom(f, names), Unescape(f[2]), Unescape(f[3]), Unescape(f[4]), *role, *otherwise};
   return true;
 }
 
-// The head of a text sets `has_roles` for the records after it.
-bool DecodeRecord(const std::vector<std::string_view>& f, bool& has_roles, Across& across) {
-  if (f[0] == kHead && f.size() == 2) {
-    has_roles = f[1] == "2";
-    return has_roles || f[1] == "1";
-  }
+bool DecodeRecord(const std::vector<std::string_view>& f, Across& across) {
+  if (f[0] == kHead && f.size() == 2) return f[1] == "2";
   Across part;
   if (f[0] == "O") {
-    if (!DecodeOpenSite(f, has_roles, part)) return false;
+    if (!DecodeOpenSite(f, part)) return false;
   } else if (f[0] == "V" && f.size() >= 2) {
     part.flows[Unescape(f[1])] = UnescapeFrom(f, 2);
   } else if (f[0] == "L" && f.size() >= 3 && (f[2] == "0" || f[2] == "1")) {
@@ -187,10 +183,9 @@ bool IsAcross(std::string_view text) { return text.starts_with(kHead); }
 Result<Across> DecodeAcross(std::string_view text) {
   Across across;
   int number = 0;
-  bool has_roles = false;
   for (const std::string_view line : Split(text, '\n')) {
     ++number;
-    if (line.empty() || DecodeRecord(Split(line, '\t'), has_roles, across)) continue;
+    if (line.empty() || DecodeRecord(Split(line, '\t'), across)) continue;
     return Fail(Code::kCorrupt, "open sites: record " + std::to_string(number) +
                                     " cannot be read; rebuild the target with this version of csnake-c++");
   }

@@ -44,7 +44,4 @@ struct Role {
 std::string EncodeRole(const Role& role);
 std::optional<Role> DecodeRole(std::string_view field);
 
-// Migration: catalogue 4 and open sites 1 have no role, but a sentence from which it follows.
-Role RoleOfVersion4(std::string_view basis);
-
 }  // namespace csnake::model

@@ -29,9 +29,9 @@ void MergeSite(std::map<SiteId, Site>& sites, Site site) {
   if (sites.size() > before || (!known.excluded.empty() && site.excluded.empty())) known = std::move(site);
 }
 
-bool DecodeSite(const std::vector<std::string_view>& f, bool has_role, Catalogue& catalogue) {
-  if (f.size() != (has_role ? 17 : 16)) return false;
-  const auto role = has_role ? DecodeRole(f[16]) : RoleOfVersion4(Unescape(f[14]));
+bool DecodeSite(const std::vector<std::string_view>& f, Catalogue& catalogue) {
+  if (f.size() != 17) return false;
+  const auto role = DecodeRole(f[16]);
   if (!role) return false;
   const auto id = FromHex(f[1]);
   const auto kind = KindFromName(f[2]);
@@ -194,14 +194,13 @@ std::string Encode(const Catalogue& catalogue) {
 Result<Catalogue> DecodeCatalogue(std::string_view text) {
   Catalogue catalogue;
   int number = 0;
-  bool has_roles = false;
   for (const std::string_view line : Split(text, '\n')) {
     ++number;
     if (line.empty()) continue;
     const auto fields = Split(line, '\t');
     bool good = false;
     if (fields[0] == "S")
-      good = DecodeSite(fields, has_roles, catalogue);
+      good = DecodeSite(fields, catalogue);
     else if (fields[0] == "F")
       good = DecodeFunction(fields, catalogue);
     else if (fields[0] == "B")
@@ -210,10 +209,8 @@ Result<Catalogue> DecodeCatalogue(std::string_view text) {
       good = fields.size() == 2 && (catalogue.mutated.insert(Unescape(fields[1])), true);
     else if (fields[0] == "U")
       good = DecodeUnit(fields, catalogue);
-    if (fields[0] == "csnake-catalogue" && fields.size() == 2) {
-      has_roles = fields[1] == "5";
-      good = has_roles || fields[1] == "4";
-    }
+    else
+      good = line == "csnake-catalogue\t5";
     if (!good)
       return Fail(Code::kCorrupt, "site catalogue: record " + std::to_string(number) +
                                       " cannot be read; rebuild the target with this version of csnake-c++");

@@ -56,7 +56,7 @@ std::optional<Production> ProductionOf(const model::Confirmation& outage) {
   Production terms;
   if (condition.slowed) {
     // A held test slows a known number of iterations, and its real limit needs as many times more as it was lowered.
-    if (const auto held = model::HeldTestOf(outage.setup))
+    if (const auto& held = outage.setup.held)
       found.iterations = static_cast<double>(held->iterations) * (held->limit ? held->limit->Times() : 1);
     terms = OfCost(condition, found);
   } else if (found.today > 0) {

@@ -79,7 +79,7 @@ std::string FingerprintOfLine(const Confirmation& outage) {
 }
 
 bool ShowsNoWork(const Confirmation& outage) {
-  return !outage.earlier && outage.work.empty() && std::ranges::all_of(outage.persists, IsError, &Fault::kind);
+  return outage.work.empty() && std::ranges::all_of(outage.persists, IsError, &Fault::kind);
 }
 
 std::string FingerprintOfSigns(const Confirmation& outage) {

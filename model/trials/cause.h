@@ -38,7 +38,7 @@ std::string FingerprintOfLine(const Confirmation& outage);
 bool ShowsNoWork(const Confirmation& outage);
 
 // Without a cause its failures name it, or else its work. A collapse without work and without a failure in code is
-// named by its soak. Empty: it is of a release that kept no rates.
+// named by its soak. Empty: its trials have no rates.
 std::string FingerprintOfSigns(const Confirmation& outage);
 
 // What one of Confirmation::variants has as a finding of its own. It is empty where FingerprintOfSigns() is.

@@ -1,6 +1,4 @@
 // model/trials/held_test.h — a test that stands in for a soak, because CSnake holds its driver during a recovery.
-//
-// Its trials are those of a soak whose settings name the test and the loop. So no stored format knows held tests.
 #pragma once
 
 #include <cstdint>
@@ -8,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "model/trials/soak.h"
+#include "model/runs/run.h"
 
 namespace csnake::model {
 
@@ -23,7 +21,7 @@ struct LoweredLimit {
   int64_t headroom = 0;        // and what remains of that.
 
   double Times() const { return static_cast<double>(usual_headroom) / static_cast<double>(headroom); }
-  bool operator==(const LoweredLimit&) const = default;
+  auto operator<=>(const LoweredLimit&) const = default;
 };
 
 struct HeldTest {
@@ -33,14 +31,7 @@ struct HeldTest {
   bool has_own_network = false;  // As its other runs.
   std::optional<LoweredLimit> limit = {};
 
-  bool operator==(const HeldTest&) const = default;
+  auto operator<=>(const HeldTest&) const = default;
 };
-
-SoakSetup SetupOf(const HeldTest& held);
-std::optional<HeldTest> HeldTestOf(const SoakSetup& setup);  // Absent for a soak of csnake.yml.
-inline bool IsHeldTest(const SoakSetup& setup) { return HeldTestOf(setup).has_value(); }
-inline std::optional<LoweredLimit> LoweredLimitOf(const SoakSetup& setup) {
-  return HeldTestOf(setup).and_then([](const HeldTest& held) { return held.limit; });
-}
 
 }  // namespace csnake::model

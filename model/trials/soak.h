@@ -13,22 +13,37 @@
 
 #include "model/runs/run.h"
 #include "model/trials/condition.h"
+#include "model/trials/held_test.h"
 #include "model/trials/margin.h"
 #include "model/trials/size_check.h"
 #include "model/trials/window.h"
 
 namespace csnake::model {
 
-// A soak of csnake.yml under one choice of its `vary` settings, and under a condition.
+// A soak of csnake.yml under one choice of its `vary` settings, and under a condition; or a held test.
 struct SoakSetup {
   std::string name;
   std::map<std::string, std::string> settings;
   Condition condition = {};
+  std::optional<HeldTest> held = {};  // With it, `name` is kHeldTest and there are no settings.
 
-  auto operator<=>(const SoakSetup&) const = default;
+  // The conditions of one soak or test are neighbours.
+  auto operator<=>(const SoakSetup& other) const {
+    return std::tie(name, settings, held, condition) <=>
+           std::tie(other.name, other.settings, other.held, other.condition);
+  }
+  bool operator==(const SoakSetup&) const = default;
 };
 
-inline SoakSetup AsConfigured(const SoakSetup& setup) { return {setup.name, setup.settings}; }
+inline SoakSetup Under(const Condition& condition, const SoakSetup& setup) {
+  return {setup.name, setup.settings, condition, setup.held};
+}
+inline SoakSetup AsConfigured(const SoakSetup& setup) { return Under({}, setup); }
+inline SoakSetup SetupOf(const HeldTest& held) { return {std::string(kHeldTest), {}, {}, held}; }
+inline bool IsHeldTest(const SoakSetup& setup) { return setup.held.has_value(); }
+inline std::optional<LoweredLimit> LoweredLimitOf(const SoakSetup& setup) {
+  return setup.held ? setup.held->limit : std::nullopt;
+}
 
 // What is done to the running system: a fault for a while, or an event of csnake.yml. Neither: nothing, for controls.
 struct Trigger {
@@ -107,9 +122,10 @@ std::string_view ToName(Outcome outcome);  // "recovered", "stayed", "does not c
 // What the search has to know about an outcome. Numbers are frozen: they stand in stores.
 enum class Caveat : uint8_t {
   kNone = 0,
-  kIdleAblation = 1,  // kNotMade: the ablation changed nothing.
-  kIdleStress = 2,    // kNotMade: the stress slowed nothing.
-  kFellBack = 3,      // kRecovered under its ablation, and it collapsed when the ablation ended.
+  kIdleAblation = 1,   // kNotMade: the ablation changed nothing.
+  kIdleStress = 2,     // kNotMade: the stress slowed nothing.
+  kFellBack = 3,       // kRecovered under its ablation, and it collapsed when the ablation ended.
+  kNoSuchProcess = 4,  // kNotMade: the soak lacks the process that its stress names.
 };
 
 // A rate over the course of a trial.
@@ -182,7 +198,7 @@ struct Borne {
   Bound bound = Bound::kSystem;  // Without a rising cost: kNone, or kMachine when all processors were busy.
   double processors = 0;         // That the system took.
   double rate_today = 0;         // The soak's own `rate`; 0: it has none.
-  double reports = 0;            // Of health, in a second. It is 0 in the trials of releases that did not count them.
+  double reports = 0;            // Of health, in a second. 0: they were not counted.
 
   bool operator==(const Borne&) const = default;
 };
@@ -222,9 +238,7 @@ struct Trial {
   bool is_void = false;                     // kNotMade because of the machine or the load tool; it is made again.
   int64_t made_ns = 0;                      // Unix time.
   std::string output = {};                  // The end of what the soak printed.
-  // A release without records judged it. It has no `rates`, `output` or `made_ns`, and is never judged again.
-  bool earlier = false;
-  std::vector<Margin> margins = {};   // Of a sweep: the time-outs and limits that were asked, the nearest first.
+  std::vector<Margin> margins = {};         // Of a sweep: the time-outs and limits that were asked, the nearest first.
   std::vector<ExtraWork> extra = {};  // Of a recovery: loops, or just the slowed one. Of a control: all that it had.
   std::optional<Borne> borne = {};    // Of kCapacity, and of a trial whose system was overloaded before its trigger.
   // What limits the verdict: a time-out of csnake.yml that expired, or health that is ambiguous. `note` has them too.
@@ -251,11 +265,9 @@ struct Trial {
   double stress = 0;            // The greatest share of the time that its cost took, over a few seconds.
   bool grows = false;           // A signal or a folder was still growing when the trigger ended.
   std::string unready = {};     // kStayed: a server that runs, and has not become ready again.
-  bool has_page_cache = false;  // Its slowed disk had one. Release 0.1.0 slowed every call.
+  bool has_page_cache = false;  // Its slowed disk had one.
   Verification verified = {};
 
-  // An older release judged it, by other rules.
-  bool IsOlder() const { return window.horizon_ns == 0; }
   bool operator==(const Trial&) const = default;
 };
 
@@ -348,14 +360,13 @@ struct Confirmation {
   std::vector<Prevention> prevented_by = {};  // The line to repair comes first.
   int knock_outs = 0;                         // Trials that were made for the explanation.
   std::optional<HealthChange> health = {};    // Absent: the soak reports none.
-  // Of the first of `prevented_by`, then of the other failures that keep occurring. Empty for earlier trials.
+  // Of the first of `prevented_by`, then of the other failures that keep occurring.
   std::vector<Rate> failures = {};
   std::vector<Rate> work = {};  // The loops with more to do: the slowed one, or the busiest worker, comes first.
   // Recorded calls that follow the first of `prevented_by`: its own function, then each a callee of the one before.
   // It ends in the function of `work.front()` where one thread does both; otherwise it ends where the thread hands the
   // work on. Empty without `prevented_by`.
   std::vector<FunctionId> path = {};
-  bool earlier = false;  // It rests on trials of a release without records (Trial::earlier), and on no knock-out.
   // Absent: neither the rate nor a cost was varied for it.
   std::optional<Vulnerability> vulnerability = {};
   // Other loops with a cost in which the same failures stayed, in trials that were not repeated: level and loop.
@@ -377,6 +388,8 @@ struct Confirmation {
   int64_t watched_after_ns = 0;       // and behind `watched_ns`.
   int shortest = 0, shortest_of = 0;  // Instances with `trigger` itself: stayed down, of so many.
 
+  // Whether its trials have rates, or ablations were made. Otherwise only `persists` tells what sustains it.
+  bool IsMeasured() const { return knock_outs > 0 || !failures.empty() || !work.empty(); }
   // Whether it needs a cost, another scale, or more than the configured rate.
   bool IsConditional() const {
     const Condition& condition = setup.condition;

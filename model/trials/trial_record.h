@@ -30,7 +30,7 @@ struct TrialLook {
   bool unready = false;  // A server that was started again runs, and is not ready yet.
   int64_t cost_ns = 0;   // Of a rising cost: what was added to each iteration meanwhile.
   uint64_t paid = 0;     // Iterations that were slowed by a cost, rising or steady.
-  // `health` is the mean of so many reports. It is 0 without health, and in records of releases that did not count them.
+  // `health` is the mean of so many reports. It is 0 without health, and where they were not counted.
   uint32_t reports = 0;
   bool load_restarted = false;  // The load ended and was started again.
   // For each of the soak's signals: how far it is from its nearest bound, below 0 beyond it. Absent: it has no value.
@@ -125,9 +125,7 @@ struct TrialRecord {
   std::string shared = {};                // Says which file the system shared with another one.
   int64_t real_ns = 0;  // In simulated time: how long the looks from `trigger_begin` on took on the machine's clock.
   std::string needs_real_time = {};  // Why simulated time cannot be trusted for this system; empty is the rule.
-  int64_t least_watch_ns = 0;        // Only older releases wrote it. `window` has taken its place.
   std::string taken_away = {};       // The server or program that the trigger has killed, while it is absent.
-  double lost_with_age = 0;          // Only older releases wrote it: the share of their health that controls lose.
   std::vector<ServerLog> logs = {};
   std::vector<std::string> struck = {};  // These three are as in Trial.
   std::optional<uint64_t> effect = {};
@@ -136,11 +134,12 @@ struct TrialRecord {
   Verification verified = {};
   std::string spoiled = {};  // Says which part of CSnake failed during the trial, so that it is void.
   Window window = {};
-  Dips usual_dips = {};                // Those that controls have too.
-  double health_deviation = 0;         // Of one value of health, in `healthy_ns`.
-  double absent_share = 0;             // Of the health: what `taken_away` may have served.
-  std::vector<FaultSpan> faults = {};  // Older releases kept none.
-  std::string unready = {};            // A server that runs and is not ready, at the last look.
+  Dips usual_dips = {};         // Those that controls have too.
+  double health_deviation = 0;  // Of one value of health, in `healthy_ns`.
+  double absent_share = 0;      // Of the health: what `taken_away` may have served.
+  std::vector<FaultSpan> faults = {};
+  bool lacks_process = false;  // `not_made` says that the soak lacks the process that the stress names.
+  std::string unready = {};    // A server that runs and is not ready, at the last look.
 
   bool operator==(const TrialRecord&) const = default;
 };

@@ -7,7 +7,7 @@
 
 namespace csnake::model {
 
-// The observation window. All lengths count from the end of the trigger, and are 0 in the trials of older releases.
+// The observation window. All lengths count from the end of the trigger. They are 0 if the system did not start.
 struct Window {
   int64_t calm_ns = 0;      // The system has recovered once its service level has been back for this long.
   int64_t patience_ns = 0;  // The observation ends after this long without improvement,

@@ -188,6 +188,21 @@ Json FaultJson(const model::Catalogue& catalogue, const model::Fault& fault) {
   return json;
 }
 
+Json SettingsJson(const model::SoakSetup& setup) {
+  std::map<std::string, std::string> settings = setup.settings;
+  if (const auto& held = setup.held) {
+    settings = {{"the test", held->test},
+                {"the loop", model::ToHex(held->loop.value)},
+                {"the iterations", std::to_string(held->iterations)}};
+    if (held->has_own_network) settings["the network"] = "own";
+    if (const auto& limit = held->limit)
+      settings["the limit"] =
+          fmt::format("{:x} {:x} {} {} {} {}", limit->check.site.value, limit->comparison,
+                      static_cast<int>(limit->check.kind), limit->check.value, limit->usual_headroom, limit->headroom);
+  }
+  return settings;
+}
+
 Json TriggerJson(const model::Trigger& trigger) {
   Json json = {{"ms", Milliseconds(trigger.length_ns)}};
   if (trigger.fault) {
@@ -226,7 +241,7 @@ Json ConditionFields(const model::Catalogue& catalogue, const model::Condition& 
 Json TestFields(const model::Catalogue& catalogue, const model::Findings& findings, const model::Cluster& cluster) {
   Json survived = Json::array(), stayed = Json::array(), unreached = Json::array();
   const auto add = [&](const model::SoakSetup& setup, const model::Trigger& trigger, Json& list) -> Json& {
-    list.push_back({{"name", setup.name}, {"settings", setup.settings}, {"trigger", TriggerJson(trigger)}});
+    list.push_back({{"name", setup.name}, {"settings", SettingsJson(setup)}, {"trigger", TriggerJson(trigger)}});
     list.back().update(ConditionFields(catalogue, setup.condition));
     return list.back();
   };
@@ -246,7 +261,7 @@ Json SoakJson(const model::Catalogue& catalogue, const model::Confirmation& outa
   for (const model::Fault& fault : outage.persists) persists.push_back(model::ToHex(fault.site.value));
   for (const model::Trigger& trigger : outage.others) others.push_back(TriggerJson(trigger));
   Json json = {{"name", outage.setup.name},
-               {"settings", outage.setup.settings},
+               {"settings", SettingsJson(outage.setup)},
                {"trigger", TriggerJson(outage.trigger)},
                {"recovered_ms", Milliseconds(outage.recovered_ns)},
                {"stayed_ms", Milliseconds(outage.trigger.length_ns)},
@@ -282,7 +297,7 @@ Json DamageJson(const model::Catalogue& catalogue, std::span<const model::Damage
   Json damage = Json::array();
   for (const model::Damage& one : all) {
     damage.push_back({{"name", one.setup.name},
-                      {"settings", one.setup.settings},
+                      {"settings", SettingsJson(one.setup)},
                       {"trigger", TriggerJson(one.trigger)},
                       {"why", one.why},
                       {"watched_ms", one.watched_ns / 1'000'000},
@@ -310,10 +325,7 @@ Json TrialDetailsJson(const model::Catalogue& catalogue, const model::Trial& tri
                {"output", trial.output},
                {"clock", model::ToName(trial.clock)},
                {"simulated_ms", Milliseconds(trial.simulated_ns)},
-               // Earlier releases did not store it.
-               {"real_ms", Milliseconds(trial.real_ns > 0 || trial.clock != model::Clock::kReal
-                                            ? trial.real_ns
-                                            : trial.trigger.length_ns + trial.watched_ns)}};
+               {"real_ms", Milliseconds(trial.real_ns)}};
   json.update(ConditionFields(catalogue, trial.setup.condition));
   if (trial.verified.failed) json["verify_failed"] = true;
   if (!trial.verified.note.empty()) json["verify_note"] = trial.verified.note;

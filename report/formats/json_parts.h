@@ -18,6 +18,8 @@ nlohmann::ordered_json SiteJson(const model::Catalogue& catalogue, const model::
 nlohmann::ordered_json FaultJson(const model::Catalogue& catalogue, const model::Fault& fault);
 
 // `ms`; `site` and `kind`, or `event`; `process` where several reach it.
+// The `vary` settings of a soak, or what tells one held test from another.
+nlohmann::ordered_json SettingsJson(const model::SoakSetup& setup);
 nlohmann::ordered_json TriggerJson(const model::Trigger& trigger);
 nlohmann::ordered_json TimelineJson(const model::Course& course);
 // `condition`, only where the setup has one.

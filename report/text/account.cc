@@ -47,7 +47,7 @@ std::string Enumerate(std::vector<std::string> names) {
   return text;
 }
 
-// A release without records kept no rates. They are read from the course, and are 0 for a fault that it does not draw.
+// For an outage whose trials have no rates. They are 0 for a fault that its course does not draw.
 std::vector<model::Rate> RatesOfCourse(const Confirmation& outage, bool errors) {
   std::vector<model::Rate> rates;
   for (const model::Fault& fault : outage.persists) {
@@ -122,8 +122,7 @@ std::string Symptom(const Catalogue& catalogue, const Confirmation& outage) {
                                : fmt::format("{}, goodput stays at {} ({} before).", after,
                                              FormatRate(outage.health->after), FormatRate(outage.health->before));
   if (model::IsHeldTest(outage.setup)) return after + ", the recovery fails and starts over, again and again.";
-  if (!outage.earlier && !outage.persists.empty())
-    return after + ", failures keep occurring; the soak reports no goodput.";
+  if (!outage.persists.empty()) return after + ", failures keep occurring; the soak reports no goodput.";
   const auto health = std::ranges::find_if(outage.course.rates, [](const auto& line) { return !line.fault; });
   if (health == outage.course.rates.end()) return after + ", the outage goes on.";
   const Rise rise = RiseOf(outage.course, *health);
@@ -157,7 +156,6 @@ std::string Cause(const Catalogue& catalogue, const Confirmation& outage) {
                        open ? " Further ablations are still to be made; `csnake soak` makes them." : "");
   }
   if (open) return "The ablations that name the line to fix are still to be made; `csnake soak` makes them.";
-  if (outage.earlier) return "Its trials are from a release that made no ablations, so its cause is not known.";
   if (outage.amplifier)
     return fmt::format("{}, so one fix may not be enough.",
                        outage.knock_outs == 0 ? "No suspect could be disabled" : "No ablation has prevented it");
@@ -262,12 +260,12 @@ void AddLists(const Catalogue& catalogue, const Confirmation& outage, Account& a
                                  line.jointly ? "only as part of a group that was disabled together; " : "",
                                  StayedDown(outage, line))});
   }
-  for (const model::Rate& rate : outage.earlier ? RatesOfCourse(outage, true) : outage.failures)
+  for (const model::Rate& rate : outage.IsMeasured() ? outage.failures : RatesOfCourse(outage, true))
     account.failures.push_back({rate.fault, model::IsActivity(rate.fault)
                                                 ? ActivityRate(catalogue, rate)
                                                 : ConditionOf(catalogue, rate.fault).Whole() +
                                                       (rate.per_second > 0 ? ", " + HowOften(rate) : "")});
-  for (const model::Rate& rate : outage.earlier ? RatesOfCourse(outage, false) : outage.work)
+  for (const model::Rate& rate : outage.IsMeasured() ? outage.work : RatesOfCourse(outage, false))
     account.work.push_back({rate.fault, WorkPhrase(catalogue, rate)});
   for (const model::Trigger& trigger : outage.others)
     account.other_triggers.push_back(TriggerPhrase(catalogue, trigger, true) + TriggerPlace(catalogue, trigger));

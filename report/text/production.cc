@@ -149,7 +149,7 @@ std::string PageCacheSentence(const model::Confirmation& outage) {
 }
 
 std::string StandInOfHeldTest(const model::Catalogue& catalogue, const model::Confirmation& outage) {
-  const auto held = model::HeldTestOf(outage.setup);
+  const auto& held = outage.setup.held;
   const model::Condition& condition = outage.setup.condition;
   if (!held || !condition.slowed) return "";
   const model::Site* site = catalogue.Find(condition.slowed->site);

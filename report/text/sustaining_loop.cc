@@ -42,8 +42,7 @@ class LoopFinder {
  public:
   LoopFinder(const model::Catalogue& catalogue, const model::Confirmation& outage)
       : catalogue_(catalogue), outage_(outage), failures_(outage.failures), work_(outage.work) {
-    if (!outage.earlier) return;
-    // A release without records kept no rates, but it kept what persists.
+    if (outage.IsMeasured()) return;
     for (const model::Fault& fault : outage.persists)
       (model::IsError(fault.kind) ? failures_ : work_).push_back({.fault = fault});
   }
@@ -159,7 +158,7 @@ class LoopFinder {
   Node TriggerNode() const {
     const model::Trigger trigger = outage_.trigger;
     const std::string length = trigger.length_ns > 0 ? "for " + FormatSpan(trigger.length_ns) : "once";
-    if (const auto held = model::HeldTestOf(outage_.setup))
+    if (const auto& held = outage_.setup.held)
       return {Role::kTrigger, "trigger", "a recovery in a test", "", "the test " + OneLine(held->test) + " starts it"};
     if (!trigger.fault) return {Role::kTrigger, "trigger", OneLine(trigger.event), "", "is applied " + length};
     const bool stalls = trigger.fault->kind == model::Kind::kDelay;

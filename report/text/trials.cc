@@ -124,7 +124,7 @@ std::string IdOf(const model::Trial& trial) {
                                           condition.slowed_in),
                               hash),
                   condition.slowed.value_or(model::Fault{}));
-  if (const auto held = model::HeldTestOf(trial.setup)) hash = model::HashMix(hash, held->loop.value);
+  if (const auto& held = trial.setup.held) hash = model::HashMix(hash, held->loop.value);
   if (!trial.setup.condition.scales.empty()) hash = model::Hash(ScalesText(trial.setup.condition.scales), hash);
   return model::ToHex(hash).substr(0, kIdDigits);
 }

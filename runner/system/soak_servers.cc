@@ -65,7 +65,7 @@ Result<void> SoakServers::Start(const std::atomic<int>& stop, FolderWatch& folde
   const int64_t real_ns = NowNsOn(nullptr);
   for (const int64_t begin_ns = commands_.NowNs();; Nap(commands_, begin_ns)) {
     if (std::string refusal = commands_.simulated() ? commands_.simulated()->Refusal() : ""; !refusal.empty())
-      return Fail(Code::kUnavailable, std::move(refusal));
+      return Fail(model::Cause::kKeepsRealTime, std::move(refusal));
     const auto ready = AdvanceStart();
     const auto done = ready && *ready ? setup.Advance() : ready;
     if (auto fits = folders.Look(); !fits) return fits;

@@ -65,9 +65,6 @@ model::Result<WorkloadProfile> SummariseProfile(const store::Campaign& campaign,
 bool IsRed(const WorkloadProfile& profile);
 
 inline constexpr std::string_view kNotRunYet = "it was not run yet";
-inline constexpr std::string_view kTooFewRuns = "it does not have all its runs without a fault yet";
-inline constexpr std::string_view kCutOff = "the budget cut off its run: it hangs, or it needs a longer --budget";
-inline constexpr std::string_view kMisbehaves = "misbehaves: ";  // Begins a reason; Exit::misbehaviour follows.
 
 // Why the workload takes no part: red, flaky, too slow or without sites; empty when it does.
 std::string ReasonToExclude(const WorkloadProfile& profile, const model::Catalogue& catalogue);

@@ -127,7 +127,8 @@ class Session {
   bool LostItsFolder(const store::Workload& workload) const;
   // Leaves out tests whose working directory an experiment has deleted.
   model::Result<void> LeaveOut(const std::set<std::string>& tests);
-  std::string ReasonAgainst(const store::Workload& workload, const WorkloadProfile& profile) const;
+  std::pair<store::Exclusion, std::string> ReasonAgainst(const store::Workload& workload,
+                                                         const WorkloadProfile& profile) const;
   // Keeps the clock of a test's first run for its others. Returns whether the test has to begin anew in real time.
   bool SettleClock(Series& series, const RunOutcome& outcome);
   void CountClocks(const store::Workload& workload, const WorkloadProfile& profile);

@@ -22,6 +22,7 @@ namespace fs = std::filesystem;
 using model::Code;
 using model::Fail;
 using model::Result;
+using store::Exclusion;
 
 constexpr size_t kLogNameMax = 200;  // File systems take 255 bytes.
 
@@ -130,8 +131,8 @@ Result<void> Session::WriteListed() {
   std::map<std::string_view, const store::Workload*> known;
   for (const store::Workload& workload : *stored) {
     known[workload.name] = &workload;
-    if (workload.excluded == kCutOff) cut_before_.insert(workload.name);
-    if (workload.excluded != kNotRunYet) folders_.insert(workload.directory);
+    if (workload.exclusion == Exclusion::kCutOff) cut_before_.insert(workload.name);
+    if (workload.exclusion != Exclusion::kNotRunYet) folders_.insert(workload.directory);
   }
   const bool isolates = WhyOneNetwork(config_, options_).empty();
   std::vector<store::Workload> listed;
@@ -140,13 +141,14 @@ Result<void> Session::WriteListed() {
     const auto before = known.find(workload.name);
     const bool same = before != known.end() && IsRunAlike(*before->second, workload, config_.root);
     workload.excluded = same ? before->second->excluded : std::string(kNotRunYet);
+    workload.exclusion = same ? before->second->exclusion : Exclusion::kNotRunYet;
     const auto has_run = campaign_.HasRun({.workload = workload.name, .repeat = 0});
     if (!has_run) return std::unexpected(has_run.error());
     // All runs of a test have the same network.
     const bool own = *has_run ? same && HasOwnNetwork(*before->second) : isolates;
     SetOwnNetwork(workload, own);
     SetOwnNetwork(target.workload, own);
-    if (workload.excluded.starts_with(kMisbehaves)) misbehaving_[workload.name] = workload.excluded;
+    if (workload.exclusion == Exclusion::kMisbehaves) misbehaving_[workload.name] = workload.excluded;
     if (!workload.directory.empty() && IsFolder(workload.directory)) folders_.insert(workload.directory);
   }
   return WriteSelected(listed);
@@ -236,6 +238,7 @@ Result<Verdict> Session::TryMachineNetwork(const std::string& test) {
   SetOwnNetwork(workload, false);
   store::Workload listed = workload;
   listed.excluded = kNotRunYet;
+  listed.exclusion = Exclusion::kNotRunYet;
   if (auto good = WriteSelected({listed}); !good) return std::unexpected(good.error());
   return Verdict::kAgain;
 }
@@ -274,7 +277,7 @@ Result<Verdict> Session::JudgeProfile(Series& series, RunOutcome outcome) {
   const bool behaves = outcome.misbehaviour.empty();
   if (behaves && RecordedNothing(outcome.run)) return Verdict::kEmpty;
   if (SettleClock(series, outcome)) return Verdict::kEndSeries;
-  if (!behaves) misbehaving_[workload.name] = std::string(kMisbehaves) + outcome.misbehaviour;
+  if (!behaves) misbehaving_[workload.name] = "misbehaves: " + outcome.misbehaviour;
   profiles_[workload.name];  // Marks it as begun; the end of the round fills it.
   if (auto good = Store(outcome); !good) return std::unexpected(good.error());
   sums_.at(workload.name).Add(outcome.run, catalogue_);
@@ -308,16 +311,21 @@ Result<void> Session::AddLoadedModules(Project& project) {
   return added ? WriteOrigin(project) : Result<void>();
 }
 
-std::string Session::ReasonAgainst(const store::Workload& workload, const WorkloadProfile& profile) const {
-  if (LostItsFolder(workload)) return FolderIsGone(workload);
-  if (const auto found = misbehaving_.find(workload.name); found != misbehaving_.end()) return found->second;
-  if (const auto found = left_out_.find(workload.name); found != left_out_.end()) return found->second;
-  if (profile.timed_out > 0 && OwnTimeoutNs(workload) < config_.timeout_max_ns) return TooSlow(RulesOf(workload));
+std::pair<Exclusion, std::string> Session::ReasonAgainst(const store::Workload& workload,
+                                                         const WorkloadProfile& profile) const {
+  using enum Exclusion;
+  if (LostItsFolder(workload)) return {kOther, FolderIsGone(workload)};
+  if (const auto found = misbehaving_.find(workload.name); found != misbehaving_.end())
+    return {kMisbehaves, found->second};
+  if (const auto found = left_out_.find(workload.name); found != left_out_.end()) return {kOther, found->second};
+  if (profile.timed_out > 0 && OwnTimeoutNs(workload) < config_.timeout_max_ns)
+    return {kOther, TooSlow(RulesOf(workload))};
   if (profile.runs == 0 && (cut_off_.contains(workload.name) || cut_before_.contains(workload.name)))
-    return std::string(kCutOff);
+    return {kCutOff, "the budget cut off its run: it hangs, or it needs a longer --budget"};
   std::string reason = ReasonToExclude(profile, project_.catalogue);
-  const bool lacks_runs = profile.runs < std::min(kProfileRepeatsMin, RepeatsOf(config_, options_));
-  return reason.empty() && lacks_runs ? std::string(kTooFewRuns) : reason;
+  if (reason.empty() && profile.runs < std::min(kProfileRepeatsMin, RepeatsOf(config_, options_)))
+    return {kTooFewRuns, "it does not have all its runs without a fault yet"};
+  return {profile.runs == 0 ? kNotRunYet : kOther, std::move(reason)};
 }
 
 Result<void> Session::Conclude(const Project& project) {
@@ -331,14 +339,14 @@ Result<void> Session::Conclude(const Project& project) {
     const auto profile = ProfileOf(target.workload.name);
     if (!profile) return std::unexpected(profile.error());
     store::Workload& workload = selected.emplace_back(target.workload);
-    workload.excluded = ReasonAgainst(workload, **profile);
+    std::tie(workload.exclusion, workload.excluded) = ReasonAgainst(workload, **profile);
     CountClocks(workload, **profile);
     if (IsRed(**profile) && !LostItsFolder(workload)) ++red;
-    const bool waits = ended() && (workload.excluded == kNotRunYet || workload.excluded == kTooFewRuns);
+    const bool waits = ended() && workload.Waits();
     if (waits) summary_.unready.push_back(workload.name);
     if (workload.excluded.empty() || waits) continue;
     summary_.excluded.push_back(workload);
-    if (workload.excluded == kCutOff) continue;  // That was told, and the test may get another turn.
+    if (workload.exclusion == Exclusion::kCutOff) continue;  // That was told, and the test may get another turn.
     Warn(workload.name + " takes no part: " + workload.excluded +
          (HasLog(**profile, config_.root) ? "; end of its output: " + LogPath(workload.name) : ""));
   }

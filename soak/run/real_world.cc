@@ -61,7 +61,7 @@ World RealWorld(const config::Config& config, Sites& sites, runner::RunDirectori
   return {.start =
               [&](const config::Soak& soak, const model::SoakSetup& setup, model::Clock clock,
                   const runner::Relaying& relaying) {
-                if (const auto held = model::HeldTestOf(setup))
+                if (const auto& held = setup.held)
                   return runner::StartHeldTest(config, *held, directories, stop, clock);
                 return runner::StartSoak(config, soak, setup, directories, stop, clock, relaying);
               },

@@ -15,7 +15,6 @@
 #include "config/soaks/victims.h"
 #include "model/disturb/stress.h"
 #include "model/trials/held_test.h"
-#include "runner/intercept/keeper/preload.h"
 #include "runner/system/links.h"
 #include "soak/judge/borne.h"
 #include "soak/judge/judge.h"
@@ -426,7 +425,7 @@ bool IsLargerThanItsFile(const config::Soak& soak, const model::TrialPlan& plan)
 }
 
 model::Error Advised(model::Error error) {
-  if (runner::TellsOfRealTime(error.message)) error.message += "; --clock auto would run this soak in real time";
+  if (error.cause == model::Cause::kKeepsRealTime) error.message += "; --clock auto would run this soak in real time";
   return error;
 }
 
@@ -522,7 +521,7 @@ Result<TrialRecord> Recorder::Record(const model::TrialPlan& plan) {
   if (!record && record.error().code == Code::kInvalidArgument && IsLargerThanItsFile(**SoakOf(plan.setup), plan))
     return TrialRecord{.plan = plan, .fresh = true, .not_made = record.error().message};
   if (plan.clock == model::Clock::kReal) return record;
-  if (record && !record->needs_real_time.empty()) record = Fail(Code::kUnavailable, record->needs_real_time);
+  if (record && !record->needs_real_time.empty()) record = Fail(model::Cause::kKeepsRealTime, record->needs_real_time);
   if (record) return record;
   const std::string why = config_.clock == "simulated" ? "" : WhyRealTime(record.error());
   if (why.empty()) return std::unexpected(Advised(record.error()));
@@ -542,9 +541,12 @@ Result<TrialRecord> Recorder::RecordOnItsClock(const model::TrialPlan& plan) {
   const auto skip = [&](const model::Error& error, bool is_excused) -> Result<TrialRecord> {
     if (const std::string why = suspensions.Why(); !why.empty() && error.code != Code::kInterrupted)
       return TrialRecord{.plan = plan, .fresh = true, .spoiled = why};
-    const bool is_refusal = plan.clock == model::Clock::kSimulated && runner::TellsOfRealTime(error.message);
-    if (error.code != Code::kUnavailable || !is_excused || is_refusal) return std::unexpected(error);
-    return TrialRecord{.plan = plan, .fresh = true, .not_made = error.message};
+    if (error.code != Code::kUnavailable || !is_excused || error.cause == model::Cause::kKeepsRealTime)
+      return std::unexpected(error);
+    return TrialRecord{.plan = plan,
+                       .fresh = true,
+                       .not_made = error.message,
+                       .lacks_process = error.cause == model::Cause::kNoSuchProcess};
   };
   if (!prepared) {
     if (RelayingFor(**soak, plan, unseen_[plan.setup.name]) == runner::Relaying())

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "runner/intercept/keeper/preload.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -40,7 +39,7 @@ std::string LimitOf(const Speed& speed) {
 std::string WhyRealTime(const model::Error& error) {
   if (error.code != model::Code::kUnavailable) return "";
   const std::string line = error.message.substr(0, error.message.find('\n'));
-  return runner::TellsOfRealTime(line) ? line : "it fails only in simulated time (" + line + ")";
+  return error.cause == model::Cause::kKeepsRealTime ? line : "it fails only in simulated time (" + line + ")";
 }
 
 std::string WhyNoGain(const Speed& speed) {

@@ -41,7 +41,7 @@ std::string LoadLimit(const Started& started) { return LimitText(started.soak->t
 Result<Sample> Look(Started& started) {
   auto sample = started.system->Look();
   if (const std::string& slow = started.system->state().keeps_real_time; !slow.empty())
-    return Fail(Code::kUnavailable, slow);
+    return Fail(model::Cause::kKeepsRealTime, slow);
   if (const std::string& why = started.system->state().spoiled; !why.empty()) return Fail(Code::kUnavailable, why);
   if (sample && !started.system->state().event_failure.empty())
     return Fail(Code::kUnavailable, started.system->state().event_failure);
@@ -271,7 +271,7 @@ Result<void> StartOnce(const World& world, const Healthy& healthy, const std::at
 }  // namespace
 
 std::string NameOf(const model::SoakSetup& setup) {
-  if (const auto held = model::HeldTestOf(setup)) return setup.name + " " + held->test;
+  if (const auto& held = setup.held) return setup.name + " " + held->test;
   std::string text = "soak " + setup.name;
   for (const auto& [name, value] : setup.settings) text.append(" ").append(name).append("=").append(value);
   return text;
@@ -333,7 +333,7 @@ Result<void> Age(Started& started, int64_t times) {
 
 Result<void> ChangeCost(Started& started, const model::Condition& condition) {
   const auto process = started.system->ProcessOf(condition);
-  if (!process) return Fail(Code::kUnavailable, "the soak has no process " + condition.slowed_in);
+  if (!process) return Fail(model::Cause::kNoSuchProcess, "the soak has no process " + condition.slowed_in);
   started.setup.condition = condition;
   started.system->soak().SetCost(condition.slowed ? condition.slowed->site : model::SiteId{}, condition.cost_ns,
                                  *process);

@@ -8,6 +8,7 @@
 #include "model/runs/flat_map.h"
 #include "store/campaign/convert.h"
 #include "store/campaign/internal/cache_file.h"
+#include "store/upgrade/campaign.h"
 
 namespace csnake::store {
 namespace {

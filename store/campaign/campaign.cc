@@ -12,6 +12,7 @@
 #include "store/campaign/internal/keys.h"
 #include "store/campaign/trial_key.h"
 #include "store/campaign/write_lock.h"
+#include "store/upgrade/catalogue.h"
 
 namespace csnake::store {
 
@@ -60,7 +61,7 @@ Result<model::Catalogue> Campaign::ReadCatalogue() const {
   const auto bytes = engine_->Get(kCatalogueKey);
   if (!bytes) return std::unexpected(bytes.error());
   if (!*bytes) return model::Catalogue{};
-  return model::DecodeCatalogue(**bytes);
+  return model::DecodeCatalogue(UpgradeCatalogue(**bytes));
 }
 
 Result<std::vector<Workload>> Campaign::ReadWorkloads() const {
@@ -146,6 +147,7 @@ Result<std::vector<model::Trial>> Campaign::ReadTrials() const {
     const TrialKey key = DecodeTrialKey(at->key().ToStringView().substr(kTrials.size()));
     auto trial = DecodeTrial(at->value().ToStringView(), "a trial: " + Describe(key));
     if (!trial) return std::unexpected(trial.error());
+    engine_->NoteKey(EncodeKey(KeyOf(*trial)), at->key().ToStringView().substr(kTrials.size()));
     trials.push_back(*std::move(trial));
   }
   if (!at->status().ok()) return ToError(at->status(), engine_->path, "reading the campaign");
@@ -154,7 +156,7 @@ Result<std::vector<model::Trial>> Campaign::ReadTrials() const {
 
 Result<std::optional<model::TrialRecord>> Campaign::ReadTrialRecord(const model::Trial& trial) const {
   const TrialKey key = KeyOf(trial);
-  const auto bytes = engine_->Get(std::string(kTrialRecords) + EncodeKey(key));
+  const auto bytes = engine_->Get(std::string(kTrialRecords) + engine_->StoredKey(EncodeKey(key)));
   if (!bytes) return std::unexpected(bytes.error());
   if (!*bytes) return std::nullopt;
   return DecodeTrialRecord(**bytes, "the record of a trial: " + Describe(key));
@@ -175,12 +177,12 @@ Result<void> Campaign::WriteRecord(std::string_view name, std::string_view bytes
 Result<void> Campaign::WriteMeta(const Meta& meta) { return engine_->Put(kMetaKey, EncodeMeta(meta)); }
 
 Result<void> Campaign::WriteCatalogue(const model::Catalogue& catalogue) {
-  return engine_->Put(kCatalogueKey, model::Encode(catalogue), true);
+  return engine_->Put(kCatalogueKey, model::Encode(catalogue));
 }
 
 Result<void> Campaign::WriteWorkloads(std::vector<Workload> workloads) {
   std::ranges::sort(workloads, {}, &Workload::name);
-  return engine_->Put(kWorkloadsKey, EncodeWorkloads(workloads), true);
+  return engine_->Put(kWorkloadsKey, EncodeWorkloads(workloads));
 }
 
 Result<void> Campaign::WriteRun(const model::Run& run, std::string_view output) {
@@ -190,7 +192,7 @@ Result<void> Campaign::WriteRun(const model::Run& run, std::string_view output) 
   rocksdb::WriteBatch batch;
   batch.Put(std::string(kRuns) + key, EncodeRun(run));
   if (!output.empty()) batch.Put(std::string(kOutputs) + key, output);
-  return engine_->WriteAnalysed(batch);
+  return engine_->Write(batch);
 }
 
 Result<void> Campaign::ForgetTrials() {
@@ -207,7 +209,7 @@ Result<void> Campaign::ForgetTrials(const std::function<bool(const model::Trial&
   for (const model::Trial& trial : *trials) {
     if (!which(trial)) continue;
     for (const std::string_view kind : {kTrials, kTrialRecords})
-      batch.Delete(std::string(kind) + EncodeKey(KeyOf(trial)));
+      batch.Delete(std::string(kind) + engine_->StoredKey(EncodeKey(KeyOf(trial))));
   }
   return engine_->Write(batch);
 }
@@ -220,7 +222,7 @@ Result<void> Campaign::ForgetRuns(std::string_view workload) {
     end.back() = '\1';
     batch.DeleteRange(begin, end);
   }
-  return engine_->WriteAnalysed(batch);
+  return engine_->Write(batch);
 }
 
 Result<void> Campaign::ForgetAll() {
@@ -229,11 +231,11 @@ Result<void> Campaign::ForgetAll() {
   rocksdb::WriteBatch batch;
   batch.DeleteRange("", "~");
   if (*meta) batch.Put(kMetaKey, EncodeMeta({.seed = (*meta)->seed, .created_s = (*meta)->created_s}));
-  return engine_->WriteAnalysed(batch);
+  return engine_->Write(batch);
 }
 
 Result<void> Campaign::WriteTrial(const model::Trial& trial, const model::TrialRecord* record) {
-  const std::string key = EncodeKey(KeyOf(trial));
+  const std::string key = engine_->StoredKey(EncodeKey(KeyOf(trial)));
   if (record == nullptr) return engine_->Put(std::string(kTrials) + key, EncodeTrial(trial));
   rocksdb::WriteBatch batch;
   batch.Put(std::string(kTrials) + key, EncodeTrial(trial));

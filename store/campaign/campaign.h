@@ -94,7 +94,7 @@ class Campaign final : public Reader, public Keeper {
   model::Result<std::string> ReadOutput(const RunKey& key) const;
   // Soak trials, sorted by key (trial_key.h). Errors: kCorrupt names the trial.
   model::Result<std::vector<model::Trial>> ReadTrials() const;
-  // What a stored trial was judged by; absent for an earlier trial. Errors: kCorrupt names the trial.
+  // What a stored trial was judged by; absent where that was not stored. Errors: kCorrupt names the trial.
   model::Result<std::optional<model::TrialRecord>> ReadTrialRecord(const model::Trial& trial) const;
   // A named record beside runs and trials; absent when it was never written. Each kind of record has a header of its
   // own in store/ that encodes it. Readers that do not know a name ignore it, so a new kind needs no new format.

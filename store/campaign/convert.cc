@@ -7,6 +7,7 @@
 
 #include "schema.pb.h"
 #include "store/campaign/internal/convert_fault.h"
+#include "store/upgrade/campaign.h"
 
 namespace csnake::store {
 namespace {
@@ -203,11 +204,6 @@ std::optional<RunHead> DecodeHead(std::string_view bytes) {
   return model::ToName(head.ending) == "unknown" ? std::nullopt : std::optional(std::move(head));
 }
 
-bool IsUnmarkedAnalysis(std::string_view bytes) {
-  schema::Analysis unmarked;
-  return Parse(unmarked, bytes) && !unmarked.key().empty();
-}
-
 std::string EncodeWorkloads(const std::vector<Workload>& workloads) {
   schema::Workloads out;
   for (const Workload& workload : workloads) {
@@ -220,6 +216,7 @@ std::string EncodeWorkloads(const std::vector<Workload>& workloads) {
     for (const std::string& entry : workload.environment) stored.add_environment(entry);
     stored.set_directory(workload.directory);
     stored.set_cpus(workload.cpus);
+    stored.set_exclusion(static_cast<uint32_t>(workload.exclusion));
   }
   return out.SerializeAsString();
 }
@@ -228,7 +225,9 @@ model::Result<std::vector<Workload>> DecodeWorkloads(std::string_view bytes) {
   schema::Workloads stored;
   if (!Parse(stored, bytes)) return Corrupt("the workloads");
   std::vector<Workload> workloads;
-  for (const schema::Workload& w : stored.workloads())
+  for (schema::Workload& w : *stored.mutable_workloads()) {
+    Upgrade(w);
+    if (w.exclusion() > static_cast<uint32_t>(Exclusion::kMisbehaves)) return Corrupt("the workloads");
     workloads.push_back({w.name(),
                          w.adapter(),
                          w.binary(),
@@ -236,7 +235,9 @@ model::Result<std::vector<Workload>> DecodeWorkloads(std::string_view bytes) {
                          {w.arguments().begin(), w.arguments().end()},
                          {w.environment().begin(), w.environment().end()},
                          w.directory(),
-                         std::max(1, w.cpus())});
+                         std::max(1, w.cpus()),
+                         static_cast<Exclusion>(w.exclusion())});
+  }
   return workloads;
 }
 

@@ -38,9 +38,6 @@ class RunDecoder {
 // Without its digest. Absent when the bytes are no run.
 std::optional<RunHead> DecodeHead(std::string_view bytes);
 
-// Earlier releases wrote their analysis without a checksum. It is out of date, not damaged.
-bool IsUnmarkedAnalysis(std::string_view bytes);
-
 std::string EncodeTrial(const model::Trial& trial);
 model::Result<model::Trial> DecodeTrial(std::string_view bytes, std::string_view what);
 

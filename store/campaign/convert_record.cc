@@ -5,6 +5,7 @@
 #include "store/campaign/convert.h"
 #include "store/campaign/internal/convert_plan.h"
 #include "store/campaign/internal/convert_window.h"
+#include "store/upgrade/trials.h"
 
 namespace csnake::store {
 namespace {
@@ -161,7 +162,6 @@ std::string EncodeTrialRecord(const model::TrialRecord& record) {
   for (const model::MarginSeries& series : record.margins) Put(series, *out.add_margins());
   out.set_healthy_ns(record.healthy_ns);
   if (record.healthy_health) out.set_healthy_health(*record.healthy_health);
-  out.set_least_watch_ns(record.least_watch_ns);
   out.mutable_struck()->Assign(record.struck.begin(), record.struck.end());
   if (record.effect) out.set_effect(*record.effect);
   out.set_fixed_length(record.fixed_length);
@@ -171,13 +171,12 @@ std::string EncodeTrialRecord(const model::TrialRecord& record) {
   out.set_spoiled(record.spoiled);
   out.set_control_of(record.plan.control_of);
   out.set_is_required(record.plan.is_required);
-  if (record.window != model::Window()) Put(record.window, *out.mutable_window());
+  Put(record.window, *out.mutable_window());
   if (record.usual_dips != model::Dips()) Put(record.usual_dips, *out.mutable_usual_dips());
   out.set_health_deviation(record.health_deviation);
   out.set_absent_share(record.absent_share);
   out.set_taken_away(record.taken_away);
   out.set_unready(record.unready);
-  out.set_lost_with_age(record.lost_with_age);
   out.set_rate_today(record.rate_today);
   out.set_processors(record.processors);
   out.set_not_made(record.not_made);
@@ -193,6 +192,7 @@ std::string EncodeTrialRecord(const model::TrialRecord& record) {
   out.set_health_is_whole(record.health_is_whole);
   for (const std::string& remark : record.remarks) out.add_remarks(remark);
   out.set_unfinished(record.unfinished);
+  out.set_lacks_process(record.lacks_process);
   out.set_shared(record.shared);
   out.set_clock(static_cast<uint32_t>(record.plan.clock));
   out.set_real_ns(record.real_ns);
@@ -203,8 +203,9 @@ std::string EncodeTrialRecord(const model::TrialRecord& record) {
 model::Result<model::TrialRecord> DecodeTrialRecord(std::string_view bytes, std::string_view what) {
   schema::TrialRecord stored;
   model::TrialRecord record;
-  if (!stored.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())) || !Take(stored, record.plan) ||
-      !Take(stored.clock(), record.plan.clock) || !TakeCourse(stored, record) ||
+  if (!stored.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))) return Corrupt(what);
+  Upgrade(stored);
+  if (!Take(stored, record.plan) || !Take(stored.clock(), record.plan.clock) || !TakeCourse(stored, record) ||
       !Take(stored.window(), record.window) ||
       (stored.has_usual_dips() && !Take(stored.usual_dips(), record.usual_dips)))
     return Corrupt(what);
@@ -212,7 +213,6 @@ model::Result<model::TrialRecord> DecodeTrialRecord(std::string_view bytes, std:
   record.made_ns = stored.made_ns();
   record.healthy_ns = stored.healthy_ns();
   if (stored.has_healthy_health()) record.healthy_health = stored.healthy_health();
-  record.least_watch_ns = stored.least_watch_ns();
   record.struck.assign(stored.struck().begin(), stored.struck().end());
   if (stored.has_effect()) record.effect = stored.effect();
   record.fixed_length = stored.fixed_length();
@@ -225,7 +225,6 @@ model::Result<model::TrialRecord> DecodeTrialRecord(std::string_view bytes, std:
   record.absent_share = stored.absent_share();
   record.taken_away = stored.taken_away();
   record.unready = stored.unready();
-  record.lost_with_age = stored.lost_with_age();
   record.rate_today = stored.rate_today();
   record.processors = stored.processors();
   record.not_made = stored.not_made();
@@ -242,6 +241,7 @@ model::Result<model::TrialRecord> DecodeTrialRecord(std::string_view bytes, std:
   record.health_is_whole = stored.health_is_whole();
   record.remarks.assign(stored.remarks().begin(), stored.remarks().end());
   record.unfinished = stored.unfinished();
+  record.lacks_process = stored.lacks_process();
   record.shared = stored.shared();
   record.real_ns = stored.real_ns();
   record.needs_real_time = stored.needs_real_time();

@@ -2,7 +2,7 @@
 #include "store/campaign/convert.h"
 #include "store/campaign/internal/convert_plan.h"
 #include "store/campaign/internal/convert_window.h"
-#include "store/upgrade/earlier_trial.h"
+#include "store/upgrade/trials.h"
 
 namespace csnake::store {
 namespace {
@@ -113,7 +113,6 @@ void PutJudgement(const model::Trial& trial, schema::Trial& out) {
   out.set_is_void(trial.is_void);
   out.set_made_ns(trial.made_ns);
   out.set_output(trial.output);
-  out.set_earlier(trial.earlier);
   for (const std::string& remark : trial.remarks) out.add_remarks(remark);
   out.set_clock(static_cast<uint32_t>(trial.clock));
   out.set_simulated_ns(trial.simulated_ns);
@@ -130,7 +129,7 @@ void PutJudgement(const model::Trial& trial, schema::Trial& out) {
 }
 
 void PutWindow(const model::Trial& trial, schema::Trial& out) {
-  if (!trial.IsOlder()) Put(trial.window, *out.mutable_window());
+  Put(trial.window, *out.mutable_window());
   if (trial.dips) Put(*trial.dips, *out.mutable_dips());
   out.set_is_slow(trial.is_slow);
   out.set_caveat(static_cast<uint32_t>(trial.caveat));
@@ -140,21 +139,16 @@ void PutWindow(const model::Trial& trial, schema::Trial& out) {
 }
 
 bool TakeWindow(const schema::Trial& stored, model::Trial& out) {
-  if (stored.caveat() > static_cast<uint32_t>(model::Caveat::kFellBack)) return false;
+  if (stored.caveat() > static_cast<uint32_t>(model::Caveat::kNoSuchProcess)) return false;
   out.is_slow = stored.is_slow();
   out.caveat = static_cast<model::Caveat>(stored.caveat());
   out.stress = stored.stress();
   out.grows = stored.grows();
   out.unready = stored.unready();
-  if (!stored.has_window() && out.caveat == model::Caveat::kNone) out.caveat = CaveatIn(out.note);
   return Take(stored.window(), out.window) && (!stored.has_dips() || Take(stored.dips(), out.dips.emplace()));
 }
 
 bool TakeJudgement(const schema::Trial& stored, model::Trial& out) {
-  if (stored.role() == 0) {
-    MigrateEarlier(out);
-    return true;
-  }
   for (const schema::Rate& rate : stored.rates())
     if (!Take(rate, out.rates.emplace_back())) return false;
   if (stored.has_health()) out.health = {stored.health().before(), stored.health().after(), stored.health().back()};
@@ -162,7 +156,6 @@ bool TakeJudgement(const schema::Trial& stored, model::Trial& out) {
   out.is_void = stored.is_void();
   out.made_ns = stored.made_ns();
   out.output = stored.output();
-  out.earlier = stored.earlier();
   out.remarks.assign(stored.remarks().begin(), stored.remarks().end());
   out.simulated_ns = stored.simulated_ns();
   out.real_ns = stored.real_ns();
@@ -218,8 +211,9 @@ std::string EncodeTrial(const model::Trial& trial) {
 model::Result<model::Trial> DecodeTrial(std::string_view bytes, std::string_view what) {
   schema::Trial stored;
   model::Trial trial;
-  if (!stored.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())) || !Take(stored, trial))
-    return Corrupt(what);
+  if (!stored.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))) return Corrupt(what);
+  Upgrade(stored);
+  if (!Take(stored, trial)) return Corrupt(what);
   return trial;
 }
 

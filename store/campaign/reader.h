@@ -13,6 +13,9 @@
 
 namespace csnake::store {
 
+// The reasons for excluding a test that the runner reacts to. Numbers are frozen: they stand in stores.
+enum class Exclusion : uint8_t { kOther = 0, kNotRunYet = 1, kTooFewRuns = 2, kCutOff = 3, kMisbehaves = 4 };
+
 // One test that can be run alone, as the campaign knows it.
 struct Workload {
   std::string name;      // Unique in the campaign: "Suite.Case", or the configured name.
@@ -24,7 +27,10 @@ struct Workload {
   std::vector<std::string> environment = {};  // Changes: "NAME=value"; "NAME" alone: not there.
   std::string directory = {};                 // Empty: project.root.
   int cpus = 1;                               // Parallel jobs that it counts for.
+  Exclusion exclusion = Exclusion::kOther;    // Of `excluded`.
 
+  // Whether it is excluded only because it lacks runs without a fault.
+  bool Waits() const { return exclusion == Exclusion::kNotRunYet || exclusion == Exclusion::kTooFewRuns; }
   bool operator==(const Workload&) const = default;
 };
 

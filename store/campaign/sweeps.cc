@@ -1,13 +1,13 @@
 #include "store/campaign/sweeps.h"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <string_view>
 #include <utility>
 
 #include "schema.pb.h"
 #include "store/campaign/internal/convert_plan.h"
+#include "store/upgrade/campaign.h"
 
 namespace csnake::store {
 namespace {
@@ -17,12 +17,7 @@ using Triggers = std::vector<model::Trigger>;
 constexpr std::string_view kName = "sweeps";
 
 void Put(const Sweep& sweep, schema::Sweep& out) {
-  out.mutable_setup()->set_name(sweep.setup.name);
-  for (const auto& [name, value] : sweep.setup.settings) {
-    schema::Setting& setting = *out.mutable_setup()->add_settings();
-    setting.set_name(name);
-    setting.set_value(value);
-  }
+  store::Put(sweep.setup, *out.mutable_setup());
   out.set_shard(sweep.shard);
   out.set_shards(sweep.shards);
   out.set_at_ns(sweep.at_ns);
@@ -46,46 +41,26 @@ void Put(const Sweep& sweep, schema::Sweep& out) {
   }
 }
 
-// Older releases told the obstacles only in their notes, so these words are part of the format.
-model::Obstacles ObstaclesIn(std::span<const std::string> notes) {
-  constexpr std::string_view kNoRelay = "no stress that needs the relay is tried: ";
-  constexpr std::array<std::pair<std::string_view, std::string_view>, 2> kAroundServer = {
-      {{"the messages of server ", " cannot be slowed, and its disk only through the relay: "},
-       {"the disk and the messages of server ", " cannot be slowed, so they get no cost: "}}};
-  model::Obstacles obstacles;
-  for (const std::string& note : notes) {
-    if (note.starts_with(kNoRelay)) obstacles.no_relay = note.substr(kNoRelay.size());
-    for (const auto& [before, after] : kAroundServer)
-      if (const size_t end = note.find(after); note.starts_with(before) && end != std::string::npos)
-        obstacles.unseen[note.substr(before.size(), end - before.size())] = note.substr(end + after.size());
-  }
-  return obstacles;
-}
-
 bool TakeAll(const google::protobuf::RepeatedPtrField<schema::Trigger>& stored, Triggers& out) {
   return std::ranges::all_of(stored, [&](const schema::Trigger& one) { return store::Take(one, out.emplace_back()); });
 }
 
 std::optional<Sweep> Take(const schema::Sweep& stored) {
-  Sweep sweep{.setup = {stored.setup().name(), {}},
+  Sweep sweep{.setup = {},
               .shard = stored.shard(),
               .shards = stored.shards(),
               .at_ns = stored.at_ns(),
               .failure = stored.failure(),
               .notes = {stored.notes().begin(), stored.notes().end()}};
-  for (const schema::Setting& setting : stored.setup().settings())
-    sweep.setup.settings[setting.name()] = setting.value();
+  if (!store::Take(stored.setup(), sweep.setup)) return std::nullopt;
   if (stored.whole()) sweep.left = stored.left();
   if (stored.has_left_conditional()) sweep.left_conditional = stored.left_conditional();
   for (const uint64_t site : stored.reached()) sweep.reached.push_back({site});
   sweep.obstacles.no_relay = stored.obstacles().no_relay();
   for (const schema::Setting& one : stored.obstacles().unseen()) sweep.obstacles.unseen[one.name()] = one.value();
-  if (!stored.has_obstacles()) sweep.obstacles = ObstaclesIn(sweep.notes);
   sweep.start_ns = stored.start_ns();
   sweep.systems = std::max(1, stored.systems());
-  // A release that stored no stalls has made them all if it left nothing.
-  const bool complete = stored.whole() && stored.left() == 0 && stored.left_chosen() == 0 && !stored.owed();
-  if (stored.has_surveyed() ? stored.surveyed() : complete) sweep.stalls.emplace();
+  if (stored.surveyed()) sweep.stalls.emplace();
   if ((sweep.stalls && !TakeAll(stored.stalls(), *sweep.stalls)) || !TakeAll(stored.again(), sweep.again) ||
       !TakeAll(stored.again_simulated(), sweep.again_simulated))
     return std::nullopt;
@@ -103,7 +78,8 @@ model::Result<std::vector<Sweep>> ReadSweeps(const Campaign& campaign) {
                   "the campaign's record of its soak sweeps is damaged; start anew with `csnake run --fresh`");
   if (!stored.ParseFromString(bytes->value_or(""))) return damaged;
   std::vector<Sweep> sweeps;
-  for (const schema::Sweep& one : stored.sweeps()) {
+  for (schema::Sweep& one : *stored.mutable_sweeps()) {
+    Upgrade(one);
     std::optional<Sweep> sweep = Take(one);
     if (!sweep) return damaged;
     sweeps.push_back(*std::move(sweep));

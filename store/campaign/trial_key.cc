@@ -9,6 +9,7 @@ namespace {
 
 constexpr char kInOneProcess = '\xff';  // A cost that begins with this byte would last for centuries.
 constexpr char kScale = '\3';           // The trigger behind a condition begins with 0 or 1.
+constexpr char kHeld = '\4';            // It comes before the condition.
 
 // Ends with two bytes that come before whatever a longer text has there: NUL within a text is followed by 255.
 void PutText(std::string& out, const std::string& text) {
@@ -19,7 +20,20 @@ void PutText(std::string& out, const std::string& text) {
   out += std::string(2, '\0');
 }
 
-// A soak as configured has no bytes for it, so keys of releases without conditions stay as they are.
+void PutHeld(std::string& out, const model::HeldTest& held) {
+  PutText(out += kHeld, held.test);
+  PutBig(out, held.loop.value, 8);
+  PutSigned(out, held.iterations);
+  out += held.has_own_network ? '\1' : '\0';
+  out += held.limit ? '\1' : '\0';
+  if (!held.limit) return;
+  PutFault(out, held.limit->check);
+  PutBig(out, held.limit->comparison, 8);
+  PutSigned(out, held.limit->usual_headroom);
+  PutSigned(out, held.limit->headroom);
+}
+
+// A soak as configured has no bytes for it.
 void PutCondition(std::string& out, const model::Condition& condition) {
   if (condition.IsNone()) return;
   out += '\2';
@@ -28,7 +42,7 @@ void PutCondition(std::string& out, const model::Condition& condition) {
   if (condition.slowed) PutFault(out, *condition.slowed);
   if (!condition.slowed_in.empty()) PutText(out += kInOneProcess, condition.slowed_in);
   PutSigned(out, condition.cost_ns);
-  PutSigned(out, condition.clock_factor);
+  PutSigned(out, 1);  // Unused.
   PutSigned(out, condition.recovery_ns);
   for (const auto& [name, value] : condition.scales) {
     PutText(out += kScale, name);
@@ -70,7 +84,7 @@ class KeyReader {
       condition.slowed_in = Text();
     }
     condition.cost_ns = Signed();
-    condition.clock_factor = static_cast<int>(Signed());
+    Signed();  // Unused.
     condition.recovery_ns = Signed();
     while (rest_.starts_with(kScale)) {
       Byte();
@@ -78,6 +92,11 @@ class KeyReader {
       condition.scales.emplace(std::move(name), Signed());
     }
     return condition;
+  }
+  model::HeldTest Held() {
+    model::HeldTest held{Text(), {Big(8)}, Signed(), Byte() != '\0'};
+    if (Byte() != '\0') held.limit = model::LoweredLimit{Fault(), Big(8), Signed(), Signed()};
+    return held;
   }
   bool AtEnd() const { return rest_.empty(); }
 
@@ -87,12 +106,8 @@ class KeyReader {
 
 }  // namespace
 
-TrialKey KeyOf(const model::TrialPlan& plan) {
-  return {plan.setup, plan.trigger, false, plan.repeat, plan.role, plan.knocked_out};
-}
-
 TrialKey KeyOf(const model::Trial& trial) {
-  return trial.earlier ? TrialKey{trial.setup, trial.trigger, trial.fresh, trial.repeat} : KeyOf(model::PlanOf(trial));
+  return {trial.setup, trial.trigger, trial.repeat, trial.role, trial.knocked_out};
 }
 
 std::string EncodeKey(const TrialKey& key) {
@@ -104,6 +119,7 @@ std::string EncodeKey(const TrialKey& key) {
     PutText(out, value);
   }
   out += '\0';
+  if (key.setup.held) PutHeld(out, *key.setup.held);
   PutCondition(out, key.setup.condition);
   out += key.trigger.fault ? '\1' : '\0';
   if (key.trigger.fault) PutFault(out, *key.trigger.fault);
@@ -111,10 +127,9 @@ std::string EncodeKey(const TrialKey& key) {
   PutText(out, key.trigger.program);
   PutSigned(out, key.trigger.instance);
   PutSigned(out, key.trigger.length_ns);
-  out += key.fresh ? '\1' : '\0';
+  out += '\0';  // Unused.
   PutSigned(out, key.repeat);
-  if (!key.role) return out;
-  out += static_cast<char>(*key.role);
+  out += static_cast<char>(key.role);
   for (const model::Fault& fault : key.knocked_out) PutFault(out, fault);
   return out;
 }
@@ -128,6 +143,10 @@ TrialKey DecodeTrialKey(std::string_view bytes) {
     key.setup.settings.emplace(std::move(name), reader.Text());
   }
   char mark = reader.Byte();
+  if (mark == kHeld) {
+    key.setup.held = reader.Held();
+    mark = reader.Byte();
+  }
   if (mark == '\2') {
     key.setup.condition = reader.Condition();
     mark = reader.Byte();
@@ -137,7 +156,7 @@ TrialKey DecodeTrialKey(std::string_view bytes) {
   key.trigger.program = reader.Text();
   key.trigger.instance = static_cast<int>(reader.Signed());
   key.trigger.length_ns = reader.Signed();
-  key.fresh = reader.Byte() != '\0';
+  reader.Byte();  // Unused.
   key.repeat = static_cast<int>(reader.Signed());
   if (!reader.AtEnd()) key.role = static_cast<model::TrialRole>(reader.Byte());
   while (!reader.AtEnd()) key.knocked_out.push_back(reader.Fault());
@@ -148,7 +167,8 @@ std::string Describe(const TrialKey& key) {
   std::string settings;
   for (const auto& [name, value] : key.setup.settings)
     settings += (settings.empty() ? " (" : ", ") + name + "=" + value;
-  std::string text = "soak " + key.setup.name + settings + (settings.empty() ? ", " : "), ");
+  std::string text = "soak " + key.setup.name + (key.setup.held ? " " + key.setup.held->test : "") + settings +
+                     (settings.empty() ? ", " : "), ");
   if (!key.setup.condition.IsNone()) text += "under a condition, ";
   const model::Trigger& trigger = key.trigger;
   if (trigger.fault)
@@ -156,8 +176,8 @@ std::string Describe(const TrialKey& key) {
   else
     text += trigger.event.empty() ? "no trigger" : trigger.event;
   if (trigger.length_ns != 0) text += " for " + std::to_string(trigger.length_ns / 1'000'000) + " ms";
-  if (key.role) text += ", " + std::string(ToName(*key.role));
-  return text + (key.fresh ? ", fresh" : "") + ", repeat " + std::to_string(key.repeat);
+  text += ", " + std::string(ToName(key.role));
+  return text + ", repeat " + std::to_string(key.repeat);
 }
 
 }  // namespace csnake::store

@@ -9,6 +9,7 @@
 
 #include "store/spool/live_spool.h"
 #include "store/spool/spool_checks.h"
+#include "store/upgrade/spool.h"
 
 namespace csnake::store {
 namespace {

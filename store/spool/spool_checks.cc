@@ -4,6 +4,8 @@
 #include <filesystem>
 #include <system_error>
 
+#include "store/upgrade/spool.h"
+
 namespace csnake::store {
 
 bool IsSound(const csnake_spool_header& header) {

@@ -17,9 +17,6 @@ inline constexpr int64_t kTimeMax = int64_t{1} << 57;          // Four years in 
 inline constexpr uint64_t kCountMax = uint64_t{1} << 62;
 
 bool IsSound(const csnake_spool_header& header);
-// Version 3 has the layout of version 4 without `order` and `program`. Its runtime knows no shared page: it reads the
-// fault from CSNAKE_FAULT when the process starts.
-inline bool IsFromOldWrappers(const csnake_spool_header& header) { return header.version == 3; }
 // That its slots and states fit into it. Whether it fits into the file is another question.
 bool IsSound(const csnake_spool_chunk& chunk);
 // Its key and its two counters: all that holds at any moment while a process writes the slot.

@@ -16,6 +16,7 @@
 #include "store/spool/server_traces.h"
 #include "store/spool/spool_checks.h"
 #include "store/spool/spool_merge.h"
+#include "store/upgrade/spool.h"
 
 namespace csnake::store {
 namespace {

@@ -52,7 +52,7 @@ Value DamageOf(const Snapshot& snapshot) {
   Value json = Value::array();
   for (const model::Damage& damage : snapshot.findings.damage)
     json.push_back({{"soak", damage.setup.name},
-                    {"settings", damage.setup.settings},
+                    {"settings", report::SettingsJson(damage.setup)},
                     {"trigger", report::TriggerJson(damage.trigger)},
                     {"words", report::WordsOf(snapshot.catalogue, damage)}});
   return json;

@@ -99,7 +99,7 @@ Value TrialValue(const model::Catalogue& catalogue, const model::Trial& trial, b
   Value persists = Value::array();
   for (const model::Fault& fault : trial.persists) persists.push_back(model::ToHex(fault.site.value));
   Value json = {{"soak", trial.setup.name},
-                {"settings", trial.setup.settings},
+                {"settings", report::SettingsJson(trial.setup)},
                 {"trigger", report::TriggerJson(trial.trigger)},
                 {"persists", std::move(persists)},
                 {"repeat", trial.repeat},

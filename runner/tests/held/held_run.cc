@@ -52,7 +52,7 @@ Result<std::unique_ptr<HeldRun>> HeldRun::Start(const Plan& plan) {
   if (good) good = run->HoldDriver();
   if (good) return run;
   if (const std::string refusal = run->clock_ ? run->clock_->Refusal() : ""; !refusal.empty())
-    return Fail(Code::kUnavailable, refusal);
+    return Fail(model::Cause::kKeepsRealTime, refusal);
   if (good.error().code == Code::kUnavailable)
     good.error().message = "the test " + plan.held.test + " cannot be held: " + good.error().message;
   return std::unexpected(good.error());

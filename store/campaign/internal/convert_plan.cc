@@ -3,6 +3,31 @@
 #include "store/campaign/internal/convert_fault.h"
 
 namespace csnake::store {
+namespace {
+
+void PutHeld(const model::HeldTest& held, schema::HeldTest& out) {
+  out.set_test(held.test);
+  out.set_loop(held.loop.value);
+  out.set_iterations(held.iterations);
+  out.set_has_own_network(held.has_own_network);
+  if (!held.limit) return;
+  schema::HeldTest::Limit& limit = *out.mutable_limit();
+  Put(held.limit->check, *limit.mutable_check());
+  limit.set_comparison(held.limit->comparison);
+  limit.set_usual_headroom(held.limit->usual_headroom);
+  limit.set_headroom(held.limit->headroom);
+}
+
+bool TakeHeld(const schema::HeldTest& stored, model::HeldTest& out) {
+  out = {stored.test(), {stored.loop()}, stored.iterations(), stored.has_own_network()};
+  if (out.iterations <= 0) return false;
+  if (!stored.has_limit()) return true;
+  const schema::HeldTest::Limit& limit = stored.limit();
+  out.limit = {{}, limit.comparison(), limit.usual_headroom(), limit.headroom()};
+  return limit.headroom() > 0 && Take(limit.check(), out.limit->check);
+}
+
+}  // namespace
 
 void Put(const std::vector<model::Fault>& faults, Faults& out) {
   for (const model::Fault& fault : faults) Put(fault, *out.Add());
@@ -21,13 +46,13 @@ void Put(const model::SoakSetup& setup, schema::SoakSetup& out) {
     setting.set_name(name);
     setting.set_value(value);
   }
+  if (setup.held) PutHeld(*setup.held, *out.mutable_held());
   if (setup.condition.IsNone()) return;
   schema::Condition& condition = *out.mutable_condition();
   condition.set_rate(setup.condition.rate);
   if (setup.condition.slowed) Put(*setup.condition.slowed, *condition.mutable_slowed());
   condition.set_slowed_in(setup.condition.slowed_in);
   condition.set_cost_ns(setup.condition.cost_ns);
-  condition.set_clock_factor(setup.condition.clock_factor);
   condition.set_recovery_ns(setup.condition.recovery_ns);
   for (const auto& [name, value] : setup.condition.scales) {
     schema::Scale& scale = *condition.add_scales();
@@ -40,16 +65,16 @@ bool Take(const schema::SoakSetup& stored, model::SoakSetup& out) {
   out.name = stored.name();
   for (const schema::Setting& setting : stored.settings())
     if (!out.settings.emplace(setting.name(), setting.value()).second) return false;
+  if (stored.has_held() && !TakeHeld(stored.held(), out.held.emplace())) return false;
   if (!stored.has_condition()) return true;
   const schema::Condition& condition = stored.condition();
   out.condition = {.rate = condition.rate(),
                    .slowed_in = condition.slowed_in(),
                    .cost_ns = condition.cost_ns(),
-                   .clock_factor = condition.clock_factor(),
                    .recovery_ns = condition.recovery_ns()};
   for (const schema::Scale& scale : condition.scales())
     if (scale.value() < 1 || !out.condition.scales.emplace(scale.name(), scale.value()).second) return false;
-  return condition.rate() >= 0 && condition.cost_ns() >= 0 && condition.clock_factor() >= 1 &&
+  return condition.rate() >= 0 && condition.cost_ns() >= 0 &&
          (!condition.has_slowed() || Take(condition.slowed(), out.condition.slowed.emplace()));
 }
 

@@ -1,7 +1,6 @@
 #include "store/campaign/internal/engine.h"
 
 #include <algorithm>
-#include <charconv>
 #include <filesystem>
 #include <random>
 #include <tuple>
@@ -113,10 +112,6 @@ Result<void> Campaign::Engine::BeginToWrite(Checked checked) {
   if (const rocksdb::Status status = rocksdb::DB::Open(options, path, &raw); !status.ok())
     return ToError(status, path, "opening the campaign");
   database.reset(raw);
-  const auto counted = Get(kVersionKey);
-  if (!counted) return std::unexpected(counted.error());
-  const std::string number = counted->value_or("0");
-  std::from_chars(number.data(), number.data() + number.size(), analysed_writes_);
   rocksdb::WriteBatch only_the_tally;
   return checked.proven ? Result<void>() : Write(only_the_tally);
 }
@@ -160,17 +155,23 @@ Result<void> Campaign::Engine::Commit(rocksdb::WriteBatch& batch) {
   return {};
 }
 
-Result<void> Campaign::Engine::WriteAnalysed(rocksdb::WriteBatch& batch) {
-  const std::scoped_lock one_at_a_time(writing_);
-  batch.Put(kVersionKey, std::to_string(++analysed_writes_));
-  return Write(batch);
+void Campaign::Engine::NoteKey(std::string key, std::string_view stored) {
+  if (key == stored || Get(std::string(kTrials) + key).value_or(std::nullopt)) return;
+  const std::scoped_lock lock(noting_);
+  stored_keys_[std::move(key)] = stored;
 }
 
-Result<void> Campaign::Engine::Put(std::string_view key, std::string_view value, bool analysed) {
+std::string Campaign::Engine::StoredKey(const std::string& key) {
+  const std::scoped_lock lock(noting_);
+  const auto stored = stored_keys_.find(key);
+  return stored == stored_keys_.end() ? key : stored->second;
+}
+
+Result<void> Campaign::Engine::Put(std::string_view key, std::string_view value) {
   if (const auto stored = Get(key); seal_file_ && stored && *stored == value) return {};
   rocksdb::WriteBatch batch;
   batch.Put(key, value);
-  return analysed ? WriteAnalysed(batch) : Write(batch);
+  return Write(batch);
 }
 
 }  // namespace csnake::store

@@ -9,6 +9,7 @@
 
 #include <atomic>
 #include <chrono>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -30,10 +31,12 @@ struct Campaign::Engine {
   model::Result<std::optional<std::string>> Get(std::string_view key) const;
   model::Result<std::vector<RunHead>> HeadsOf(std::string_view workload) const;
   model::Result<void> Write(rocksdb::WriteBatch& batch);
-  // For what an analysis of the runs depends on.
-  model::Result<void> WriteAnalysed(rocksdb::WriteBatch& batch);
   // Equal bytes are not written again.
-  model::Result<void> Put(std::string_view key, std::string_view value, bool analysed = false);
+  model::Result<void> Put(std::string_view key, std::string_view value);
+
+  // A trial stays under the key under which it was read, although an upgrade may have given it another one.
+  void NoteKey(std::string key, std::string_view stored);
+  std::string StoredKey(const std::string& key);
 
  private:
   std::unique_ptr<WriteLock> lock_;  // Declared before the database, so that it is released after that is closed.
@@ -57,9 +60,10 @@ struct Campaign::Engine {
   Seal seal_;
   Digest digest_;
   RunIndex runs_;
-  uint64_t analysed_writes_ = 0;        // Under kVersionKey.
   std::optional<model::Error> failed_;  // The first failed write. RocksDB must not be asked to write or sync after it.
   std::chrono::steady_clock::time_point synced_;
+  std::mutex noting_;
+  std::map<std::string, std::string> stored_keys_;  // Only those that differ.
 };
 
 }  // namespace csnake::store

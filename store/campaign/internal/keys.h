@@ -8,8 +8,6 @@ namespace csnake::store {
 inline constexpr std::string_view kMetaKey = "m/meta";
 inline constexpr std::string_view kCatalogueKey = "m/catalogue";
 inline constexpr std::string_view kWorkloadsKey = "m/workloads";
-// Earlier releases name their cached analysis by this counter, so it is kept up for them.
-inline constexpr std::string_view kVersionKey = "m/version";
 inline constexpr std::string_view kRuns = "r/";
 inline constexpr std::string_view kOutputs = "o/";
 inline constexpr std::string_view kTrials = "t/";

@@ -58,8 +58,11 @@ const model::Fault kA{{1}, model::Kind::kDelay, 0}, kB{{2}, model::Kind::kDelay,
 
 TEST_F(MergeTest, ATestThatOneShardDidNotGetToStillTakesPart) {
   const auto early = Open("early"), whole = Open("whole");
-  ASSERT_TRUE(early->WriteWorkloads(
-      {{.name = "T.A", .adapter = "", .binary = "", .excluded = std::string(runner::kNotRunYet)}}));
+  ASSERT_TRUE(early->WriteWorkloads({{.name = "T.A",
+                                      .adapter = "",
+                                      .binary = "",
+                                      .excluded = std::string(runner::kNotRunYet),
+                                      .exclusion = store::Exclusion::kNotRunYet}}));
   ASSERT_TRUE(Merge(*early, "early", *whole));
   EXPECT_EQ(whole->ReadWorkloads()->front().excluded, "");
   ASSERT_TRUE(Merge(*whole, "whole", *early));

@@ -62,7 +62,7 @@ TEST(Catalogue, DamagedTextNeverCrashes) {
 }
 
 TEST(Catalogue, RecordsThatAreWrongAreNamedByNumber) {
-  const std::string head = "csnake-catalogue\t4\n";
+  const std::string head = "csnake-catalogue\t5\n";
   for (const char* record : {"X\t1", "S\t1", "F\t1\tname", "B\t5\t0\t1\ttrue", "F\tzz\tn\tf\t1\t0", "M", "U\tone",
                              "csnake-catalogue\t1", "F\t5\tn\tf\t1\t0\nB\t5\t64\t1\ttrue",
                              "F\t5\tn\tf\t1\t0\nB\t5\t-1\t1\ttrue", "F\t5\tn\tf\t1\t0\nB\t5\t0\t1\t(and"}) {
@@ -150,18 +150,18 @@ TEST(Catalogue, TermsAreStableUnlessTheirFieldIsAssigned) {
 }
 
 TEST(TimeoutsTest, WhatGivesUpTellsMoreThanWhatWaits) {
-  const auto rank = [](const char* basis, Kind kind = Kind::kDetector) {
+  const auto rank = [](Role role, Kind kind = Kind::kDetector) {
     Site site;
     site.kind = kind;
-    site.role = RoleOfVersion4(basis);
+    site.role = role;
     return TellingRank(site);
   };
-  EXPECT_EQ(rank("looks at time, and what it guards leaves early after handling it"), 0);
-  EXPECT_EQ(rank("looks at time, and what it guards changes an object"), 1);
-  EXPECT_EQ(rank("looks at a limit, and what it guards leaves early after handling it"), 1);
-  EXPECT_EQ(rank("looks at time, and what it guards leaves early"), 2) << "it is not due yet";
-  EXPECT_EQ(rank("looks at a count, and what it guards changes a state"), 2);
-  EXPECT_EQ(rank("", Kind::kThrow), 2);
+  EXPECT_EQ(rank({Checks::kTime, Reaction::kGivesUp}), 0);
+  EXPECT_EQ(rank({Checks::kTime, Reaction::kHandles}), 1);
+  EXPECT_EQ(rank({Checks::kLimit, Reaction::kGivesUp}), 1);
+  EXPECT_EQ(rank({Checks::kTime, Reaction::kOnlyLeaves}), 2) << "it is not due yet";
+  EXPECT_EQ(rank({Checks::kCount, Reaction::kHandles}), 2);
+  EXPECT_EQ(rank({}, Kind::kThrow), 2);
 }
 
 }  // namespace

@@ -121,7 +121,7 @@ TEST(OpenSites, TheTextFormKeepsEverything) {
 
 TEST(OpenSites, RecordsThatAreWrongAreNamedByNumber) {
   for (const char* record : {"X\t1", "O\t1\tbasis", "O\tzz\ta\tb\tc", "V", "L\tf\t2", "C", "csnake-across\t3"}) {
-    const auto decoded = DecodeAcross("csnake-across\t1\n" + std::string(record) + "\n");
+    const auto decoded = DecodeAcross("csnake-across\t2\n" + std::string(record) + "\n");
     ASSERT_FALSE(decoded) << record;
     EXPECT_NE(decoded.error().message.find("record 2"), std::string::npos) << decoded.error().message;
   }

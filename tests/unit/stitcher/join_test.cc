@@ -147,20 +147,20 @@ TEST(JoinFindings, TheStoryHasTheErrorThatNamesItAndTheCostliestLoop) {
 }
 
 TEST(Alarms, AConditionIsOneWhenItsCaseIsHandled) {
-  const auto of = [](const char* basis, uint8_t answer = 1) {
+  const auto of = [](model::Role role, uint8_t answer = 1) {
     model::Catalogue catalogue;
     catalogue.sites[{1}].kind = Kind::kDetector;
-    catalogue.sites[{1}].role = model::RoleOfVersion4(basis);
+    catalogue.sites[{1}].role = role;
     return AlarmOf(catalogue, {{1}, Kind::kDetector, answer});
   };
-  EXPECT_EQ(of("looks at time, and what it guards changes a state"), Alarm::kLoud);
-  EXPECT_EQ(of("looks at time, and what it guards changes a state", 0), Alarm::kNone);
-  EXPECT_EQ(of("looks at time, and what it guards leaves early"), Alarm::kNone);
-  EXPECT_EQ(of("looks at time, and what it guards leaves early", 0), Alarm::kQuiet);
-  EXPECT_EQ(of("looks at a count, and what it guards leaves early", 0), Alarm::kNone);
-  EXPECT_EQ(of("looks at time, and a loop waits for it"), Alarm::kNone);
-  EXPECT_EQ(of("looks at a count, and what it guards changes a state"), Alarm::kQuiet);
-  EXPECT_EQ(of("looks at a state, and what it guards changes a state"), Alarm::kNone);
+  EXPECT_EQ(of({model::Checks::kTime, model::Reaction::kHandles}), Alarm::kLoud);
+  EXPECT_EQ(of({model::Checks::kTime, model::Reaction::kHandles}, 0), Alarm::kNone);
+  EXPECT_EQ(of({model::Checks::kTime, model::Reaction::kOnlyLeaves}), Alarm::kNone);
+  EXPECT_EQ(of({model::Checks::kTime, model::Reaction::kOnlyLeaves}, 0), Alarm::kQuiet);
+  EXPECT_EQ(of({model::Checks::kCount, model::Reaction::kOnlyLeaves}, 0), Alarm::kNone);
+  EXPECT_EQ(of({model::Checks::kTime, model::Reaction::kWaits}), Alarm::kNone);
+  EXPECT_EQ(of({model::Checks::kCount, model::Reaction::kHandles}), Alarm::kQuiet);
+  EXPECT_EQ(of({model::Checks::kState, model::Reaction::kHandles}), Alarm::kNone);
 }
 
 // Whoever gives up closes its socket, and everybody who reads one gets an error.

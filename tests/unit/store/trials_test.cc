@@ -35,7 +35,7 @@ class RandomTrials {
     for (size_t i = Below(3); i > 0; --i) trial.setup.settings[Text()] = Text();
     if (Coin())
       trial.setup.condition = {static_cast<int64_t>(Below(1000)), MaybeFault(), "", static_cast<int64_t>(Below(1000)),
-                               static_cast<int>(1 + Below(30)),   Number()};
+                               Number()};
     if (trial.setup.condition.slowed) trial.setup.condition.slowed_in = Text();
     for (size_t i = Below(3); i > 0; --i) trial.setup.condition.scales[Text()] = static_cast<int64_t>(1 + Below(1000));
     trial.trigger = {MaybeFault(), Text(), Text(), static_cast<int>(Number()), Number()};
@@ -64,7 +64,9 @@ class RandomTrials {
     trial.is_void = Coin();
     trial.made_ns = Number();
     trial.output = Text();
-    trial.earlier = Coin();
+    if (Coin()) trial.setup.held = {Text(), {Below(3)}, static_cast<int64_t>(1 + Below(3)), Coin()};
+    if (trial.setup.held && Coin())
+      trial.setup.held->limit = {Fault(), random_(), Number(), static_cast<int64_t>(1 + Below(3))};
     return trial;
   }
 

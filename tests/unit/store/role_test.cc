@@ -10,16 +10,19 @@
 #include "model/code/site.h"
 #include "model/code/timeouts.h"
 #include "model/code/work.h"
+#include "store/upgrade/catalogue.h"
 
 namespace csnake::model {
 namespace {
+
+using store::UpgradeCatalogue;
 
 // A record of a site up to its last field of version 4.
 std::string Record(const std::string& kind, const std::string& basis) {
   return "S\ta1\t" + kind + "\ta.cc\t2\t1\tf1\ttext\t-1\t1\t-1\t0\t0\t\t" + basis + "\t0";
 }
 
-Site Decoded(const std::string& text) { return DecodeCatalogue(text).value().sites.at(SiteId{0xa1}); }
+Site Decoded(const std::string& text) { return DecodeCatalogue(UpgradeCatalogue(text)).value().sites.at(SiteId{0xa1}); }
 
 Site OfVersion4(const std::string& kind, const std::string& basis) {
   return Decoded("csnake-catalogue\t4\n" + Record(kind, basis) + "\n");
@@ -60,8 +63,8 @@ TEST(Role, EachSentenceOfADelayInVersion4HasItsRole) {
 }
 
 TEST(Role, AMigratedCatalogueKeepsItsRolesWhenItIsStoredAgain) {
-  const auto old =
-      DecodeCatalogue("csnake-catalogue\t4\n" + Record("detector", "looks at time, and a loop waits for it"));
+  const auto old = DecodeCatalogue(
+      UpgradeCatalogue("csnake-catalogue\t4\n" + Record("detector", "looks at time, and a loop waits for it")));
   ASSERT_TRUE(old);
   EXPECT_EQ(DecodeCatalogue(Encode(*old)).value(), *old);
 }
@@ -80,14 +83,15 @@ TEST(Role, TheSentenceOfVersion5DecidesNothing) {
 TEST(Role, AFieldThatIsWrongOrMissingMakesTheCatalogueCorrupt) {
   for (const char* field : {"", "\ttime", "\ttime gives_up", "\tluck gives_up loop", "\ttime gives_up loop more"})
     EXPECT_FALSE(DecodeCatalogue("csnake-catalogue\t5\n" + Record("detector", "b") + field)) << field;
-  EXPECT_FALSE(DecodeCatalogue("csnake-catalogue\t4\n" + Record("detector", "b") + "\ttime gives_up loop"));
+  EXPECT_FALSE(
+      DecodeCatalogue(UpgradeCatalogue("csnake-catalogue\t4\n" + Record("detector", "b") + "\ttime gives_up loop")));
   EXPECT_FALSE(DecodeAcross("csnake-across\t2\nO\ta1\tb\tr\to\tnow\tlast\n"));
 }
 
 TEST(Role, AnOpenSiteOfVersion1GetsTheRoleOfTheSentenceThatHolds) {
-  auto across = DecodeAcross(
-      "csnake-across\t1\nO\ta1\tlooks at time, and what it guards changes a state\t\t"
-      "looks at a count, and what it guards leaves early\tnow()\n");
+  auto across =
+      DecodeAcross(UpgradeCatalogue("csnake-across\t1\nO\ta1\tlooks at time, and what it guards changes a state\t\t"
+                                    "looks at a count, and what it guards leaves early\tnow()\n"));
   ASSERT_TRUE(across);
   EXPECT_EQ(DecodeAcross(Encode(*across)).value(), *across);
   Catalogue catalogue;

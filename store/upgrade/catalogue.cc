@@ -1,13 +1,21 @@
 // The sentences that catalogues of version 4 hold in place of a role. They are data that users have stored:
 // never reword them, and never share them with the instrumenter.
+#include "store/upgrade/catalogue.h"
+
 #include <array>
 #include <string_view>
 #include <utility>
+#include <vector>
 
-#include "model/code/role.h"
+#include "model/records.h"
 
-namespace csnake::model {
+namespace csnake::store {
 namespace {
+
+using model::Checks;
+using model::Reaction;
+using model::Role;
+using model::Work;
 
 constexpr auto kWholeSentences = std::to_array<std::pair<std::string_view, Work>>({
     {"may have to wait for a disk, a network or another system", Work::kSlowCall},
@@ -47,4 +55,30 @@ Role RoleOfVersion4(std::string_view basis) {
   return role;
 }
 
-}  // namespace csnake::model
+// A linker joins the texts of its objects, and each head holds for the records after it.
+std::string UpgradeCatalogue(std::string_view text) {
+  constexpr std::string_view kCatalogue4 = "csnake-catalogue\t4", kAcross1 = "csnake-across\t1";
+  if (!text.contains(kCatalogue4) && !text.contains(kAcross1)) return std::string(text);
+  const auto role_in = [](std::string_view basis) {
+    return "\t" + model::EncodeRole(RoleOfVersion4(model::Unescape(basis)));
+  };
+  std::string upgraded;
+  bool lacks_roles = false;
+  for (const std::string_view line : model::Split(text, '\n')) {
+    const std::vector<std::string_view> fields = model::Split(line, '\t');
+    std::string record(line);
+    if (line.starts_with("csnake-")) {
+      lacks_roles = line == kCatalogue4 || line == kAcross1;
+      if (lacks_roles) ++record.back();
+    } else if (lacks_roles && fields.size() > 14 && fields[0] == "S") {
+      record += role_in(fields[14]);
+    } else if (lacks_roles && fields.size() > 4 && fields[0] == "O") {
+      const auto names = static_cast<size_t>(fields[4].data() - line.data()) + fields[4].size();
+      record.insert(names, role_in(fields[2]) + role_in(fields[4]));
+    }
+    upgraded += record + "\n";
+  }
+  return upgraded;
+}
+
+}  // namespace csnake::store
