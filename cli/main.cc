@@ -1,4 +1,4 @@
-// csnake: the command line. Subcommands live in cmd_*.cc; everything they do lives in other rooms.
+// csnake: the command line. Subcommands live in commands/; everything they do lives in other modules.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <array>
@@ -54,7 +54,6 @@ int RunCommand(int argc, char** argv) {
       "    csnake doctor             tries the soak once\n"
       "    csnake soak --budget 10m  searches it for outages\n"
       "    csnake show ID            explains a finding\n"
-      "    csnake guard ID           keeps it as a regression test\n"
       "    csnake gate               judges a build in CI\n"};
   app.footer("With hooks and tests: csnake init; csnake build -- make; csnake doctor; csnake run; csnake cycles");
   app.name("csnake");
@@ -66,8 +65,8 @@ int RunCommand(int argc, char** argv) {
   Globals globals;
   AddGlobals(app, globals);
 
-  std::array commands = {MakeInit(),       MakeDoctor(), MakeSoak(),    MakeCycles(),  MakeShow(),   MakeGuard(),
-                         MakeGate(),       MakeRepro(),  MakeExplore(), MakeReport(),  MakeRuns(),   MakeStatus(),
+  std::array commands = {MakeInit(),       MakeDoctor(), MakeSoak(),    MakeShow(),    MakeGate(),   MakeCycles(),
+                         MakeGuard(),      MakeRepro(),  MakeExplore(), MakeReport(),  MakeRuns(),   MakeStatus(),
                          MakeBuild(),      MakeSites(),  MakeRun(),     MakeProfile(), MakePlan(),   MakeAnalyze(),
                          MakeBaseline(),   MakeTriage(), MakeDiff(),    MakeMerge(),   MakeExport(), MakeClean(),
                          MakeCompletion(), MakeHelp(),   MakeScore(),   MakeTask()};
