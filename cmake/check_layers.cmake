@@ -145,7 +145,7 @@ set(checked 0)
 foreach(module IN LISTS modules)
   file(GLOB_RECURSE files RELATIVE ${ROOT} ${ROOT}/${module}/*.h ${ROOT}/${module}/*.cc ${ROOT}/${module}/*.c
        ${ROOT}/${module}/*.hpp ${ROOT}/${module}/*.cpp ${ROOT}/${module}/*.inc)
-  list(FILTER files EXCLUDE REGEX "/(build|node_modules)/")
+  list(FILTER files EXCLUDE REGEX "^targets/.*/build/|/node_modules/")
   foreach(file IN LISTS files)
     math(EXPR checked "${checked} + 1")
     string(REGEX MATCH "[.](h|hpp|inc)$" is_header "${file}")

@@ -73,7 +73,7 @@ file(GLOB more RELATIVE ${ROOT} ${ROOT}/*.md ${ROOT}/tests/golden/*.cc ${ROOT}/d
      ${ROOT}/config/schema.json)
 list(APPEND files ${more})
 list(REMOVE_DUPLICATES files)
-list(FILTER files EXCLUDE REGEX "node_modules/|/build/|^tests/layers/breach/")
+list(FILTER files EXCLUDE REGEX "node_modules/|^(examples|targets|tests)/.*/build/|^tests/layers/breach/")
 foreach(file IN LISTS files)
   file(READ ${ROOT}/${file} text)
   string(REGEX MATCHALL "[^a-zA-Z0-9_./-](${module})/[a-zA-Z0-9_./-]*[.](h|cc|c|md|proto|cmake|txt)(#[a-z0-9_-]+)?[^a-zA-Z0-9_/*]" found " ${text} ")

@@ -171,6 +171,8 @@ class Follower {
   const Entry& entry_;
 };
 
+bool HasTime(const Trial& trial) { return trial.made_ns != 0; }
+
 int64_t EndOf(const Trial& trial) {
   if (trial.clock == model::Clock::kSimulated) return trial.made_ns + trial.real_ns;
   return trial.made_ns + trial.course.window_ns * trial.course.trigger_begin + trial.trigger.length_ns +
@@ -219,7 +221,7 @@ std::optional<Times> TimeTo(const model::Confirmation& outage, const Search& sea
   const Trial* first_knock_out = end;  // It follows the confirmation, so later repeats only add evidence.
   int64_t knocked_out_ns = 0;
   for (const Trial& trial : search.trials) {
-    if (trial.setup != outage.setup || !SameButLength(trial.trigger, outage.trigger)) continue;
+    if (!HasTime(trial) || trial.setup != outage.setup || !SameButLength(trial.trigger, outage.trigger)) continue;
     if (trial.role == TrialRole::kKnockOut && !series.empty()) {
       first_knock_out = std::min(first_knock_out, &trial);
       if (outage.prevented_by.empty() || std::ranges::count(trial.knocked_out, outage.prevented_by.front().fault) > 0)
@@ -235,7 +237,7 @@ std::optional<Times> TimeTo(const model::Confirmation& outage, const Search& sea
   if (series.empty()) return std::nullopt;
   int64_t end_ns = EndOfControls(outage, {series.front(), first_knock_out});
   for (const Trial* trial : series) end_ns = std::max(end_ns, EndOf(*trial));
-  const int64_t begin_ns = std::ranges::find(search.trials, false, &Trial::earlier)->made_ns;
+  const int64_t begin_ns = std::ranges::find_if(search.trials, HasTime)->made_ns;
   const auto seconds = [&](int64_t at_ns) { return static_cast<double>(at_ns - begin_ns) / 1e9; };
   Times times{.confirmed_s = seconds(end_ns)};
   if (outage.explanation != model::Explanation::kOpen) times.explained_s = seconds(std::max(end_ns, knocked_out_ns));

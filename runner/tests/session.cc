@@ -73,7 +73,7 @@ int64_t TimeoutOf(const config::Config& config, const WorkloadProfile& profile, 
 int64_t RealTimeoutOf(const config::Config& config, const WorkloadProfile& profile, const model::Dose& dose) {
   constexpr int64_t kLeastNs = 20'000'000'000;
   constexpr double kBusyMachine = 2;
-  // Runs from earlier releases have no real duration.
+  // Without a real duration there is no pace.
   if (profile.clock != model::Clock::kSimulated || profile.real_ns == 0) return kNoTimeout;
   const double real_ns = kBusyMachine * profile.Pace() * static_cast<double>(TimeoutOf(config, profile, dose));
   return std::max(kLeastNs, static_cast<int64_t>(real_ns));

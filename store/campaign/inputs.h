@@ -42,13 +42,13 @@ struct Inputs {
   bool operator==(const Inputs&) const = default;
 };
 
-// Absent in a campaign that has not begun, or that a release without this record made. Errors: kCorrupt.
+// Absent in a campaign that has not begun, or that lacks this record. Errors: kCorrupt.
 model::Result<std::optional<Inputs>> ReadInputs(const Campaign& campaign);
 model::Result<void> WriteInputs(const Inputs& inputs, Campaign& campaign);
 
 // The ContentHash() of each file that git tracked when the stored trials were made.
 using WorkTree = std::map<std::string, uint64_t>;
-// Absent: git knew nothing of the project, or a release without this record made the trials. Errors: kCorrupt.
+// Absent: git knew nothing of the project, or the campaign lacks this record. Errors: kCorrupt.
 model::Result<std::optional<WorkTree>> ReadWorkTree(const Campaign& campaign);
 model::Result<void> WriteWorkTree(const std::optional<WorkTree>& tree, Campaign& campaign);
 

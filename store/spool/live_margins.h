@@ -43,7 +43,7 @@ class LiveMargins {
   // `directory`: that of the spools. Errors: kUnavailable  the file cannot be made or mapped.
   static model::Result<LiveMargins> Make(const std::string& directory);
 
-  // What was evaluated since the last call. Programs of earlier releases write nothing.
+  // What was evaluated since the last call.
   std::vector<LiveMargin> Take();
 
  private:

@@ -703,7 +703,7 @@ components:
         from_s: {type: number}
         trigger_s: {type: number, description: The trigger lasts from 0 until then.}
         faults:
-          description: Each fault of its event. Trials of older releases have none.
+          description: Each fault of its event. Absent where they were not recorded.
           type: array
           items:
             type: object
