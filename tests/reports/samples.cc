@@ -118,7 +118,6 @@ void Confirm(Sample& sample, const std::vector<model::Fault>& persists) {
   outage.with = outage.with_of = outage.without_of = 3;
   outage.persists = persists;
   outage.course = CourseOf(persists);
-  outage.earlier = true;
   sample.findings.confirmations.push_back(outage);
   sample.findings.clusters.back().confirmation = sample.findings.confirmations.size() - 1;
   model::Cycle& cycle = sample.findings.cycles[sample.findings.clusters.back().cycles.front()];
@@ -130,7 +129,6 @@ void Confirm(Sample& sample, const std::vector<model::Fault>& persists) {
 void Explain(Sample& sample, const model::Fault& line, const model::Fault& also, const model::Fault& work) {
   const auto function = [&](const model::Fault& fault) { return sample.catalogue.sites.at(fault.site).function; };
   model::Confirmation& outage = sample.findings.confirmations.back();
-  outage.earlier = false;
   outage.explanation = model::Explanation::kCascade;
   outage.knock_outs = 9;
   outage.health = {.before = 500, .after = 60, .back = false};
