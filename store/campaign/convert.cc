@@ -7,6 +7,7 @@
 
 #include "schema.pb.h"
 #include "store/campaign/internal/convert_fault.h"
+#include "store/campaign/internal/fields.h"
 #include "store/upgrade/campaign.h"
 
 namespace csnake::store {
@@ -204,66 +205,55 @@ std::optional<RunHead> DecodeHead(std::string_view bytes) {
   return model::ToName(head.ending) == "unknown" ? std::nullopt : std::optional(std::move(head));
 }
 
+static void Copy(Copying& io, Workload& value, schema::Workload& stored) {
+  CSNAKE_FIELD(name);
+  CSNAKE_FIELD(adapter);
+  CSNAKE_FIELD(binary);
+  CSNAKE_FIELD(excluded);
+  CSNAKE_FIELD(arguments);
+  CSNAKE_FIELD(environment);
+  CSNAKE_FIELD(directory);
+  CSNAKE_FIELD(cpus);
+  CSNAKE_FIELD(exclusion);
+  io.Require(value.exclusion <= Exclusion::kMisbehaves);
+  if (!io.writes) value.cpus = std::max(1, value.cpus);
+}
+
 std::string EncodeWorkloads(const std::vector<Workload>& workloads) {
   schema::Workloads out;
-  for (const Workload& workload : workloads) {
-    schema::Workload& stored = *out.add_workloads();
-    stored.set_name(workload.name);
-    stored.set_adapter(workload.adapter);
-    stored.set_binary(workload.binary);
-    stored.set_excluded(workload.excluded);
-    for (const std::string& argument : workload.arguments) stored.add_arguments(argument);
-    for (const std::string& entry : workload.environment) stored.add_environment(entry);
-    stored.set_directory(workload.directory);
-    stored.set_cpus(workload.cpus);
-    stored.set_exclusion(static_cast<uint32_t>(workload.exclusion));
-  }
+  for (const Workload& workload : workloads) *out.add_workloads() = ToMessage<schema::Workload>(workload);
   return out.SerializeAsString();
 }
 
 model::Result<std::vector<Workload>> DecodeWorkloads(std::string_view bytes) {
   schema::Workloads stored;
   if (!Parse(stored, bytes)) return Corrupt("the workloads");
-  std::vector<Workload> workloads;
-  for (schema::Workload& w : *stored.mutable_workloads()) {
-    Upgrade(w);
-    if (w.exclusion() > static_cast<uint32_t>(Exclusion::kMisbehaves)) return Corrupt("the workloads");
-    workloads.push_back({w.name(),
-                         w.adapter(),
-                         w.binary(),
-                         w.excluded(),
-                         {w.arguments().begin(), w.arguments().end()},
-                         {w.environment().begin(), w.environment().end()},
-                         w.directory(),
-                         std::max(1, w.cpus()),
-                         static_cast<Exclusion>(w.exclusion())});
-  }
-  return workloads;
+  for (schema::Workload& one : *stored.mutable_workloads()) Upgrade(one);
+  auto workloads = FromMessage<std::vector<Workload>>(*stored.mutable_workloads());
+  if (!workloads) return Corrupt("the workloads");
+  return *std::move(workloads);
 }
 
-std::string EncodeMeta(const Meta& meta) {
-  schema::Meta out;
-  out.set_version(kVersion);
-  out.set_project(meta.project);
-  out.set_seed(meta.seed);
-  out.set_created_s(meta.created_s);
-  out.set_config_hash(meta.config_hash);
-  for (const Binary& binary : meta.binaries) {
-    schema::Binary& stored = *out.add_binaries();
-    stored.set_path(binary.path);
-    stored.set_build_id(binary.build_id);
-    stored.set_catalogue_fingerprint(binary.catalogue_fingerprint);
-    stored.set_soaks_only(binary.soaks_only);
-  }
-  for (const auto& [name, hash] : meta.soaks) {
-    schema::SoakPrint& stored = *out.add_soaks();
-    stored.set_name(name);
-    stored.set_hash(hash);
-  }
-  out.set_wall_ms(meta.wall_ms);
-  out.set_revision(meta.revision);
-  return out.SerializeAsString();
+static void Copy(Copying& io, Binary& value, schema::Binary& stored) {
+  CSNAKE_FIELD(path);
+  CSNAKE_FIELD(build_id);
+  CSNAKE_FIELD(catalogue_fingerprint);
+  CSNAKE_FIELD(soaks_only);
 }
+
+static void Copy(Copying& io, Meta& value, schema::Meta& stored) {
+  CSNAKE_FIELD(project);
+  CSNAKE_FIELD(seed);
+  CSNAKE_FIELD(created_s);
+  CSNAKE_FIELD(config_hash);
+  CSNAKE_FIELD(binaries);
+  CSNAKE_FIELD(wall_ms);
+  CSNAKE_FIELD(revision);
+  CSNAKE_FIELD(soaks);
+  stored.set_version(kVersion);
+}
+
+std::string EncodeMeta(const Meta& meta) { return ToMessage<schema::Meta>(meta).SerializeAsString(); }
 
 model::Result<Meta> DecodeMeta(std::string_view bytes) {
   schema::Meta stored;
@@ -273,18 +263,9 @@ model::Result<Meta> DecodeMeta(std::string_view bytes) {
                                                    std::to_string(stored.version()) + ", this one reads " +
                                                    std::to_string(kVersion) +
                                                    "); start anew with `csnake run --fresh`");
-  Meta meta{stored.project(),
-            stored.seed(),
-            stored.created_s(),
-            stored.config_hash(),
-            {},
-            stored.wall_ms(),
-            stored.revision(),
-            {}};
-  for (const schema::Binary& b : stored.binaries())
-    meta.binaries.push_back({b.path(), b.build_id(), b.catalogue_fingerprint(), b.soaks_only()});
-  for (const schema::SoakPrint& soak : stored.soaks()) meta.soaks[soak.name()] = soak.hash();
-  return meta;
+  auto meta = FromMessage<Meta>(stored);
+  if (!meta) return Corrupt("its own origin");
+  return *std::move(meta);
 }
 
 }  // namespace csnake::store

@@ -4,248 +4,163 @@
 
 #include "store/campaign/convert.h"
 #include "store/campaign/internal/convert_plan.h"
-#include "store/campaign/internal/convert_window.h"
 #include "store/upgrade/trials.h"
 
 namespace csnake::store {
-namespace {
 
-using store::Put;
-using store::Take;
-
-void Put(const model::TrialLook& look, schema::Look& out) {
-  out.set_length_ns(look.length_ns);
-  if (look.health) out.set_health(*look.health);
-  out.set_missing(look.missing);
-  out.set_held(look.held);
-  out.set_cpu_ns(look.cpu_ns);
-  out.set_longest_wait_ns(look.longest_wait_ns);
-  out.set_machine_busy_ns(look.machine_busy_ns);
-  out.set_unready(look.unready);
-  out.set_cost_ns(look.cost_ns);
-  out.set_paid(look.paid);
-  out.set_reports(look.reports);
-  out.set_server_restarts(look.server_restarts);
-  out.set_complaints(look.complaints);
-  out.set_folder_bytes(look.folder_bytes);
-  out.set_load_restarted(look.load_restarted);
-  for (const std::optional<double>& one : look.headroom) out.add_headroom(one.value_or(NAN));
+static void Copy(Copying& io, std::optional<double>& headroom, double& stored) {
+  if (io.writes)
+    stored = headroom.value_or(NAN);
+  else if (!std::isnan(stored))
+    headroom = stored;
 }
 
-bool Take(const schema::Look& stored, model::TrialLook& out) {
-  out = {.length_ns = stored.length_ns(),
-         .health = stored.has_health() ? std::optional(stored.health()) : std::nullopt,
-         .missing = stored.missing(),
-         .held = stored.held(),
-         .cpu_ns = stored.cpu_ns(),
-         .longest_wait_ns = stored.longest_wait_ns(),
-         .machine_busy_ns = stored.machine_busy_ns(),
-         .unready = stored.unready(),
-         .cost_ns = stored.cost_ns(),
-         .paid = stored.paid(),
-         .reports = stored.reports(),
-         .load_restarted = stored.load_restarted(),
-         .server_restarts = stored.server_restarts(),
-         .complaints = stored.complaints(),
-         .folder_bytes = stored.folder_bytes()};
-  for (const double one : stored.headroom())
-    out.headroom.push_back(std::isnan(one) ? std::nullopt : std::optional(one));
-  return out.length_ns >= 0;
+static void Copy(Copying& io, model::Role& role, std::string& stored) {
+  if (io.writes) {
+    stored = model::EncodeRole(role);
+    return;
+  }
+  const auto decoded = model::DecodeRole(stored);
+  io.Require(decoded.has_value());
+  role = decoded.value_or(model::Role{});
 }
 
-void Put(const model::Series& series, schema::Series& out) {
-  Put(series.fault, *out.mutable_fault());
-  out.set_role(model::EncodeRole(series.role));
-  if (std::ranges::any_of(series.counts, [](uint64_t count) { return count > 0; }))
-    out.mutable_counts()->Add(series.counts.begin(), series.counts.end());
-  out.mutable_time_us()->Add(series.time_us.begin(), series.time_us.end());
-  out.set_in_health(series.in_health);
-  out.set_ordinary(series.ordinary);
+static void Copy(Copying& io, model::TrialLook& value, schema::Look& stored) {
+  CSNAKE_FIELD(length_ns);
+  CSNAKE_FIELD(health);
+  CSNAKE_FIELD(missing);
+  CSNAKE_FIELD(held);
+  CSNAKE_FIELD(cpu_ns);
+  CSNAKE_FIELD(longest_wait_ns);
+  CSNAKE_FIELD(machine_busy_ns);
+  CSNAKE_FIELD(unready);
+  CSNAKE_FIELD(cost_ns);
+  CSNAKE_FIELD(paid);
+  CSNAKE_FIELD(reports);
+  CSNAKE_FIELD(load_restarted);
+  CSNAKE_FIELD(headroom);
+  CSNAKE_FIELD(server_restarts);
+  CSNAKE_FIELD(complaints);
+  CSNAKE_FIELD(folder_bytes);
+  io.Require(value.length_ns >= 0);
 }
 
-bool Take(const schema::Series& stored, size_t looks, model::Series& out) {
-  const auto role = model::DecodeRole(stored.role());
-  out.role = role.value_or(model::Role{});
-  out.counts.assign(stored.counts().begin(), stored.counts().end());
-  if (out.counts.empty()) out.counts.resize(looks);
-  out.time_us.assign(stored.time_us().begin(), stored.time_us().end());
-  out.in_health = stored.in_health();
-  out.ordinary = stored.ordinary();
-  return role && Take(stored.fault(), out.fault) && out.counts.size() == looks &&
-         (out.time_us.empty() || out.time_us.size() == looks);
+static void Copy(Copying& io, model::Series& value, schema::Series& stored) {
+  CSNAKE_FIELD(fault);
+  CSNAKE_FIELD(role);
+  CSNAKE_FIELD(time_us);
+  CSNAKE_FIELD(in_health);
+  CSNAKE_FIELD(ordinary);
+  // Most series count nothing, so their zeros are not stored.
+  if (!io.writes || std::ranges::any_of(value.counts, [](uint64_t count) { return count > 0; })) CSNAKE_FIELD(counts);
 }
 
-void Put(const model::MarginSeries& series, schema::MarginSeries& out) {
-  Put(series.fault, *out.mutable_fault());
-  out.mutable_least()->Add(series.least.begin(), series.least.end());
-  out.mutable_most()->Add(series.most.begin(), series.most.end());
-  out.set_is_wait(series.is_wait);
+static void Copy(Copying& io, model::MarginSeries& value, schema::MarginSeries& stored) {
+  CSNAKE_FIELD(fault);
+  CSNAKE_FIELD(least);
+  CSNAKE_FIELD(most);
+  CSNAKE_FIELD(is_wait);
 }
 
-bool Take(const schema::MarginSeries& stored, size_t looks, model::MarginSeries& out) {
-  out.least.assign(stored.least().begin(), stored.least().end());
-  out.most.assign(stored.most().begin(), stored.most().end());
-  out.is_wait = stored.is_wait();
-  return Take(stored.fault(), out.fault) && out.least.size() == looks && out.most.size() == looks;
+static void Copy(Copying& io, model::CallCount& value, schema::CallCount& stored) {
+  CSNAKE_FIELD(fault);
+  CSNAKE_FIELD_AS(caller, value.callers[0]);
+  CSNAKE_FIELD_AS(second_caller, value.callers[1]);
+  CSNAKE_FIELD(before);
+  CSNAKE_FIELD(after);
 }
 
-void Put(const model::CallCount& call, schema::CallCount& out) {
-  Put(call.fault, *out.mutable_fault());
-  out.set_caller(call.callers[0].value);
-  out.set_second_caller(call.callers[1].value);
-  out.set_before(call.before);
-  out.set_after(call.after);
+static void Copy(Copying& io, model::ServerLog& value, schema::TrialRecord::ServerLog& stored) {
+  CSNAKE_FIELD(name);
+  CSNAKE_FIELD(text);
+  CSNAKE_FIELD(roles);
 }
 
-bool Take(const schema::CallCount& stored, model::CallCount& out) {
-  out.callers = {{{stored.caller()}, {stored.second_caller()}}};
-  out.before = stored.before();
-  out.after = stored.after();
-  return Take(stored.fault(), out.fault);
+static void Copy(Copying& io, model::FaultSpan& value, schema::TrialRecord::FaultSpan& stored) {
+  CSNAKE_FIELD(kind);
+  CSNAKE_FIELD(victims);
+  CSNAKE_FIELD(begin);
+  CSNAKE_FIELD(end);
 }
 
-void Put(const model::ServerLog& log, schema::TrialRecord::ServerLog& out) {
-  out.set_name(log.name);
-  out.set_text(log.text);
-  out.mutable_roles()->Assign(log.roles.begin(), log.roles.end());
+// Every series has one value for each look.
+static void CompleteCourse(Copying& io, model::TrialRecord& record) {
+  const size_t looks = record.looks.size(), released = record.released.value_or(record.trigger_end);
+  io.Require(record.trigger_begin <= record.trigger_end && record.trigger_end <= released && released <= looks);
+  for (model::Series& series : record.series) {
+    if (series.counts.empty()) series.counts.resize(looks);
+    io.Require(series.counts.size() == looks && (series.time_us.empty() || series.time_us.size() == looks));
+  }
+  for (const model::MarginSeries& series : record.margins)
+    io.Require(series.least.size() == looks && series.most.size() == looks);
 }
 
-void Put(const model::FaultSpan& span, schema::TrialRecord::FaultSpan& out) {
-  out.set_kind(span.kind);
-  out.mutable_victims()->Assign(span.victims.begin(), span.victims.end());
-  out.set_begin(span.begin);
-  out.set_end(span.end);
+static void Copy(Copying& io, model::TrialRecord& value, schema::TrialRecord& stored) {
+  CSNAKE_FIELD_AS(setup, value.plan.setup);
+  CSNAKE_FIELD_AS(trigger, value.plan.trigger);
+  CSNAKE_FIELD_AS(role, value.plan.role);
+  CSNAKE_FIELD_AS(knocked_out, value.plan.knocked_out);
+  CSNAKE_FIELD_AS(repeat, value.plan.repeat);
+  CSNAKE_FIELD_AS(clock, value.plan.clock);
+  CSNAKE_FIELD_AS(control_of, value.plan.control_of);
+  CSNAKE_FIELD_AS(is_required, value.plan.is_required);
+  CSNAKE_FIELD(fresh);
+  CSNAKE_FIELD(made_ns);
+  CSNAKE_FIELD(looks);
+  CSNAKE_FIELD(trigger_begin);
+  CSNAKE_FIELD(trigger_end);
+  CSNAKE_FIELD(released);
+  CSNAKE_FIELD(series);
+  CSNAKE_FIELD(healthy_ns);
+  CSNAKE_FIELD(healthy_health);
+  CSNAKE_FIELD(processors);
+  CSNAKE_FIELD(not_made);
+  CSNAKE_FIELD(missing);
+  CSNAKE_FIELD(ending);
+  CSNAKE_FIELD(ended_well);
+  CSNAKE_FIELD(before_ns);
+  CSNAKE_FIELD(calls);
+  CSNAKE_FIELD(log);
+  CSNAKE_FIELD(output);
+  CSNAKE_FIELD(logs);
+  CSNAKE_FIELD(margins);
+  CSNAKE_FIELD(rate_today);
+  CSNAKE_FIELD(health_is_whole);
+  CSNAKE_FIELD(remarks);
+  CSNAKE_FIELD(unfinished);
+  CSNAKE_FIELD(shared);
+  CSNAKE_FIELD(taken_away);
+  CSNAKE_FIELD(real_ns);
+  CSNAKE_FIELD(needs_real_time);
+  CSNAKE_FIELD(struck);
+  CSNAKE_FIELD(effect);
+  CSNAKE_FIELD(fixed_length);
+  CSNAKE_FIELD(spoiled);
+  CSNAKE_FIELD(window);
+  CSNAKE_FIELD(health_deviation);
+  CSNAKE_FIELD(absent_share);
+  CSNAKE_FIELD(faults);
+  CSNAKE_FIELD(unready);
+  CSNAKE_FIELD(has_page_cache);
+  CSNAKE_FIELD_AS(verify_failed, value.verified.failed);
+  CSNAKE_FIELD_AS(verify_note, value.verified.note);
+  CSNAKE_FIELD(lacks_process);
+  if (io.writes || stored.has_usual_dips()) CSNAKE_FIELD(usual_dips);
+  io.Require(IsKnown(value.plan.role, value.plan.clock));
+  if (!io.writes) CompleteCourse(io, value);
 }
-
-void Put(const model::TrialPlan& plan, schema::TrialRecord& out) {
-  Put(plan.setup, *out.mutable_setup());
-  Put(plan.trigger, *out.mutable_trigger());
-  out.set_role(static_cast<uint32_t>(plan.role));
-  Put(plan.knocked_out, *out.mutable_knocked_out());
-  out.set_repeat(plan.repeat);
-}
-
-bool Take(const schema::TrialRecord& stored, model::TrialPlan& out) {
-  out.repeat = stored.repeat();
-  return Take(stored.setup(), out.setup) && Take(stored.trigger(), out.trigger) && Take(stored.role(), out.role) &&
-         Take(stored.knocked_out(), out.knocked_out);
-}
-
-bool TakeCourse(const schema::TrialRecord& stored, model::TrialRecord& out) {
-  for (const schema::Look& look : stored.looks())
-    if (!Take(look, out.looks.emplace_back())) return false;
-  for (const schema::Series& series : stored.series())
-    if (!Take(series, out.looks.size(), out.series.emplace_back())) return false;
-  for (const schema::MarginSeries& series : stored.margins())
-    if (!Take(series, out.looks.size(), out.margins.emplace_back())) return false;
-  for (const schema::CallCount& call : stored.calls())
-    if (!Take(call, out.calls.emplace_back())) return false;
-  out.trigger_begin = stored.trigger_begin();
-  out.trigger_end = stored.trigger_end();
-  if (stored.has_released()) out.released = stored.released();
-  const size_t released = out.released.value_or(out.trigger_end);
-  return out.trigger_begin <= out.trigger_end && out.trigger_end <= released && released <= out.looks.size();
-}
-
-}  // namespace
 
 std::string EncodeTrialRecord(const model::TrialRecord& record) {
-  schema::TrialRecord out;
-  Put(record.plan, out);
-  out.set_fresh(record.fresh);
-  out.set_made_ns(record.made_ns);
-  for (const model::TrialLook& look : record.looks) Put(look, *out.add_looks());
-  out.set_trigger_begin(record.trigger_begin);
-  out.set_trigger_end(record.trigger_end);
-  if (record.released) out.set_released(*record.released);
-  for (const model::Series& series : record.series) Put(series, *out.add_series());
-  for (const model::MarginSeries& series : record.margins) Put(series, *out.add_margins());
-  out.set_healthy_ns(record.healthy_ns);
-  if (record.healthy_health) out.set_healthy_health(*record.healthy_health);
-  out.mutable_struck()->Assign(record.struck.begin(), record.struck.end());
-  if (record.effect) out.set_effect(*record.effect);
-  out.set_fixed_length(record.fixed_length);
-  out.set_has_page_cache(record.has_page_cache);
-  out.set_verify_failed(record.verified.failed);
-  out.set_verify_note(record.verified.note);
-  out.set_spoiled(record.spoiled);
-  out.set_control_of(record.plan.control_of);
-  out.set_is_required(record.plan.is_required);
-  Put(record.window, *out.mutable_window());
-  if (record.usual_dips != model::Dips()) Put(record.usual_dips, *out.mutable_usual_dips());
-  out.set_health_deviation(record.health_deviation);
-  out.set_absent_share(record.absent_share);
-  out.set_taken_away(record.taken_away);
-  out.set_unready(record.unready);
-  out.set_rate_today(record.rate_today);
-  out.set_processors(record.processors);
-  out.set_not_made(record.not_made);
-  out.set_missing(record.missing);
-  out.set_ending(record.ending);
-  out.set_ended_well(record.ended_well);
-  out.set_before_ns(record.before_ns);
-  for (const model::CallCount& call : record.calls) Put(call, *out.add_calls());
-  Put(record.log, *out.mutable_log());
-  out.set_output(record.output);
-  for (const model::ServerLog& log : record.logs) Put(log, *out.add_logs());
-  for (const model::FaultSpan& span : record.faults) Put(span, *out.add_faults());
-  out.set_health_is_whole(record.health_is_whole);
-  for (const std::string& remark : record.remarks) out.add_remarks(remark);
-  out.set_unfinished(record.unfinished);
-  out.set_lacks_process(record.lacks_process);
-  out.set_shared(record.shared);
-  out.set_clock(static_cast<uint32_t>(record.plan.clock));
-  out.set_real_ns(record.real_ns);
-  out.set_needs_real_time(record.needs_real_time);
-  return out.SerializeAsString();
+  return ToMessage<schema::TrialRecord>(record).SerializeAsString();
 }
 
 model::Result<model::TrialRecord> DecodeTrialRecord(std::string_view bytes, std::string_view what) {
   schema::TrialRecord stored;
-  model::TrialRecord record;
   if (!stored.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))) return Corrupt(what);
   Upgrade(stored);
-  if (!Take(stored, record.plan) || !Take(stored.clock(), record.plan.clock) || !TakeCourse(stored, record) ||
-      !Take(stored.window(), record.window) ||
-      (stored.has_usual_dips() && !Take(stored.usual_dips(), record.usual_dips)))
-    return Corrupt(what);
-  record.fresh = stored.fresh();
-  record.made_ns = stored.made_ns();
-  record.healthy_ns = stored.healthy_ns();
-  if (stored.has_healthy_health()) record.healthy_health = stored.healthy_health();
-  record.struck.assign(stored.struck().begin(), stored.struck().end());
-  if (stored.has_effect()) record.effect = stored.effect();
-  record.fixed_length = stored.fixed_length();
-  record.has_page_cache = stored.has_page_cache();
-  record.verified = {stored.verify_failed(), stored.verify_note()};
-  record.spoiled = stored.spoiled();
-  record.plan.control_of = stored.control_of();
-  record.plan.is_required = stored.is_required();
-  record.health_deviation = stored.health_deviation();
-  record.absent_share = stored.absent_share();
-  record.taken_away = stored.taken_away();
-  record.unready = stored.unready();
-  record.rate_today = stored.rate_today();
-  record.processors = stored.processors();
-  record.not_made = stored.not_made();
-  record.missing = stored.missing();
-  record.ending = stored.ending();
-  record.ended_well = stored.ended_well();
-  record.before_ns = stored.before_ns();
-  Take(stored.log(), record.log);
-  record.output = stored.output();
-  for (const auto& log : stored.logs())
-    record.logs.push_back({log.name(), log.text(), {log.roles().begin(), log.roles().end()}});
-  for (const auto& span : stored.faults())
-    record.faults.push_back({span.kind(), {span.victims().begin(), span.victims().end()}, span.begin(), span.end()});
-  record.health_is_whole = stored.health_is_whole();
-  record.remarks.assign(stored.remarks().begin(), stored.remarks().end());
-  record.unfinished = stored.unfinished();
-  record.lacks_process = stored.lacks_process();
-  record.shared = stored.shared();
-  record.real_ns = stored.real_ns();
-  record.needs_real_time = stored.needs_real_time();
-  return record;
+  auto record = FromMessage<model::TrialRecord>(stored);
+  if (!record) return Corrupt(what);
+  return *std::move(record);
 }
 
 }  // namespace csnake::store

@@ -10,67 +10,42 @@
 #include "store/upgrade/campaign.h"
 
 namespace csnake::store {
-namespace {
 
-using Triggers = std::vector<model::Trigger>;
+constexpr std::string_view kSweepsName = "sweeps";
 
-constexpr std::string_view kName = "sweeps";
+static void Copy(Copying& io, model::Obstacles& value, schema::Obstacles& stored) {
+  CSNAKE_FIELD(unseen);
+  CSNAKE_FIELD(no_relay);
+}
 
-void Put(const Sweep& sweep, schema::Sweep& out) {
-  store::Put(sweep.setup, *out.mutable_setup());
-  out.set_shard(sweep.shard);
-  out.set_shards(sweep.shards);
-  out.set_at_ns(sweep.at_ns);
-  out.set_whole(sweep.left.has_value());
-  out.set_left(sweep.left.value_or(0));
-  out.set_failure(sweep.failure);
-  for (const std::string& note : sweep.notes) out.add_notes(note);
-  if (sweep.left_conditional) out.set_left_conditional(*sweep.left_conditional);
-  for (const model::SiteId site : sweep.reached) out.add_reached(site.value);
-  out.set_surveyed(sweep.stalls.has_value());
-  for (const model::Trigger& one : sweep.stalls.value_or(Triggers())) store::Put(one, *out.add_stalls());
-  for (const model::Trigger& one : sweep.again) store::Put(one, *out.add_again());
-  for (const model::Trigger& one : sweep.again_simulated) store::Put(one, *out.add_again_simulated());
-  out.set_start_ns(sweep.start_ns);
-  out.set_systems(sweep.systems);
-  out.mutable_obstacles()->set_no_relay(sweep.obstacles.no_relay);
-  for (const auto& [server, why] : sweep.obstacles.unseen) {
-    schema::Setting& unseen = *out.mutable_obstacles()->add_unseen();
-    unseen.set_name(server);
-    unseen.set_value(why);
+static void Copy(Copying& io, Sweep& value, schema::Sweep& stored) {
+  CSNAKE_FIELD(setup);
+  CSNAKE_FIELD(shard);
+  CSNAKE_FIELD(shards);
+  CSNAKE_FIELD(at_ns);
+  CSNAKE_FIELD(failure);
+  CSNAKE_FIELD(notes);
+  CSNAKE_FIELD(left_conditional);
+  CSNAKE_FIELD(reached);
+  CSNAKE_FIELD(again);
+  CSNAKE_FIELD(again_simulated);
+  CSNAKE_FIELD(start_ns);
+  CSNAKE_FIELD(systems);
+  CSNAKE_FIELD(obstacles);
+  if (io.writes) {
+    stored.set_whole(value.left.has_value());
+    stored.set_left(value.left.value_or(0));
+    stored.set_surveyed(value.stalls.has_value());
+  } else {
+    if (stored.whole()) value.left = stored.left();
+    if (stored.surveyed()) value.stalls.emplace();
+    value.systems = std::max(1, value.systems);
   }
+  if (value.stalls) CSNAKE_FIELD_AS(stalls, *value.stalls);
 }
-
-bool TakeAll(const google::protobuf::RepeatedPtrField<schema::Trigger>& stored, Triggers& out) {
-  return std::ranges::all_of(stored, [&](const schema::Trigger& one) { return store::Take(one, out.emplace_back()); });
-}
-
-std::optional<Sweep> Take(const schema::Sweep& stored) {
-  Sweep sweep{.setup = {},
-              .shard = stored.shard(),
-              .shards = stored.shards(),
-              .at_ns = stored.at_ns(),
-              .failure = stored.failure(),
-              .notes = {stored.notes().begin(), stored.notes().end()}};
-  if (!store::Take(stored.setup(), sweep.setup)) return std::nullopt;
-  if (stored.whole()) sweep.left = stored.left();
-  if (stored.has_left_conditional()) sweep.left_conditional = stored.left_conditional();
-  for (const uint64_t site : stored.reached()) sweep.reached.push_back({site});
-  sweep.obstacles.no_relay = stored.obstacles().no_relay();
-  for (const schema::Setting& one : stored.obstacles().unseen()) sweep.obstacles.unseen[one.name()] = one.value();
-  sweep.start_ns = stored.start_ns();
-  sweep.systems = std::max(1, stored.systems());
-  if (stored.surveyed()) sweep.stalls.emplace();
-  if ((sweep.stalls && !TakeAll(stored.stalls(), *sweep.stalls)) || !TakeAll(stored.again(), sweep.again) ||
-      !TakeAll(stored.again_simulated(), sweep.again_simulated))
-    return std::nullopt;
-  return sweep;
-}
-
-}  // namespace
 
 model::Result<std::vector<Sweep>> ReadSweeps(const Campaign& campaign) {
-  const auto bytes = campaign.ReadRecord(kName);
+  const auto bytes = campaign.ReadRecord(kSweepsName);
   if (!bytes) return std::unexpected(bytes.error());
   schema::Sweeps stored;
   const auto damaged =
@@ -80,7 +55,7 @@ model::Result<std::vector<Sweep>> ReadSweeps(const Campaign& campaign) {
   std::vector<Sweep> sweeps;
   for (schema::Sweep& one : *stored.mutable_sweeps()) {
     Upgrade(one);
-    std::optional<Sweep> sweep = Take(one);
+    std::optional<Sweep> sweep = FromMessage<Sweep>(one);
     if (!sweep) return damaged;
     sweeps.push_back(*std::move(sweep));
   }
@@ -101,14 +76,14 @@ model::Result<void> WriteSweeps(std::span<const Sweep> sweeps, Campaign& campaig
   }
   schema::Sweeps stored;
   for (const auto& [setup, shards] : newest)
-    for (const auto& [number, sweep] : shards) Put(*sweep, *stored.add_sweeps());
-  return campaign.WriteRecord(kName, stored.SerializeAsString());
+    for (const auto& [number, sweep] : shards) *stored.add_sweeps() = ToMessage<schema::Sweep>(*sweep);
+  return campaign.WriteRecord(kSweepsName, stored.SerializeAsString());
 }
 
 model::Result<void> ReplaceSweeps(std::span<const Sweep> sweeps, Campaign& campaign) {
   schema::Sweeps stored;
-  for (const Sweep& sweep : sweeps) Put(sweep, *stored.add_sweeps());
-  return campaign.WriteRecord(kName, stored.SerializeAsString());
+  for (const Sweep& sweep : sweeps) *stored.add_sweeps() = ToMessage<schema::Sweep>(sweep);
+  return campaign.WriteRecord(kSweepsName, stored.SerializeAsString());
 }
 
 }  // namespace csnake::store

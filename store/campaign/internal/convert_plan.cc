@@ -1,115 +1,82 @@
 #include "store/campaign/internal/convert_plan.h"
 
-#include "store/campaign/internal/convert_fault.h"
+#include <algorithm>
+#include <ranges>
 
 namespace csnake::store {
-namespace {
 
-void PutHeld(const model::HeldTest& held, schema::HeldTest& out) {
-  out.set_test(held.test);
-  out.set_loop(held.loop.value);
-  out.set_iterations(held.iterations);
-  out.set_has_own_network(held.has_own_network);
-  if (!held.limit) return;
-  schema::HeldTest::Limit& limit = *out.mutable_limit();
-  Put(held.limit->check, *limit.mutable_check());
-  limit.set_comparison(held.limit->comparison);
-  limit.set_usual_headroom(held.limit->usual_headroom);
-  limit.set_headroom(held.limit->headroom);
+void Copy(Copying& io, model::Fault& value, schema::Fault& stored) {
+  CSNAKE_FIELD(site);
+  CSNAKE_FIELD(kind);
+  CSNAKE_FIELD(value);
+  io.Require(model::ToName(value.kind) != "unknown");
 }
 
-bool TakeHeld(const schema::HeldTest& stored, model::HeldTest& out) {
-  out = {stored.test(), {stored.loop()}, stored.iterations(), stored.has_own_network()};
-  if (out.iterations <= 0) return false;
-  if (!stored.has_limit()) return true;
-  const schema::HeldTest::Limit& limit = stored.limit();
-  out.limit = {{}, limit.comparison(), limit.usual_headroom(), limit.headroom()};
-  return limit.headroom() > 0 && Take(limit.check(), out.limit->check);
+static void Copy(Copying& io, model::LoweredLimit& value, schema::HeldTest::Limit& stored) {
+  CSNAKE_FIELD(check);
+  CSNAKE_FIELD(comparison);
+  CSNAKE_FIELD(usual_headroom);
+  CSNAKE_FIELD(headroom);
+  io.Require(value.headroom > 0);
 }
 
-}  // namespace
-
-void Put(const std::vector<model::Fault>& faults, Faults& out) {
-  for (const model::Fault& fault : faults) Put(fault, *out.Add());
+static void Copy(Copying& io, model::HeldTest& value, schema::HeldTest& stored) {
+  CSNAKE_FIELD(test);
+  CSNAKE_FIELD(loop);
+  CSNAKE_FIELD(iterations);
+  CSNAKE_FIELD(has_own_network);
+  CSNAKE_FIELD(limit);
+  io.Require(value.iterations > 0);
 }
 
-bool Take(const Faults& stored, std::vector<model::Fault>& out) {
-  for (const schema::Fault& fault : stored)
-    if (!Take(fault, out.emplace_back())) return false;
-  return true;
+static void Copy(Copying& io, model::Condition& value, schema::Condition& stored) {
+  CSNAKE_FIELD(rate);
+  CSNAKE_FIELD(slowed);
+  CSNAKE_FIELD(slowed_in);
+  CSNAKE_FIELD(cost_ns);
+  CSNAKE_FIELD(recovery_ns);
+  CSNAKE_FIELD(scales);
+  io.Require(value.rate >= 0 && value.cost_ns >= 0);
+  for (const int64_t level : value.scales | std::views::values) io.Require(level >= 1);
 }
 
-void Put(const model::SoakSetup& setup, schema::SoakSetup& out) {
-  out.set_name(setup.name);
-  for (const auto& [name, value] : setup.settings) {
-    schema::Setting& setting = *out.add_settings();
-    setting.set_name(name);
-    setting.set_value(value);
-  }
-  if (setup.held) PutHeld(*setup.held, *out.mutable_held());
-  if (setup.condition.IsNone()) return;
-  schema::Condition& condition = *out.mutable_condition();
-  condition.set_rate(setup.condition.rate);
-  if (setup.condition.slowed) Put(*setup.condition.slowed, *condition.mutable_slowed());
-  condition.set_slowed_in(setup.condition.slowed_in);
-  condition.set_cost_ns(setup.condition.cost_ns);
-  condition.set_recovery_ns(setup.condition.recovery_ns);
-  for (const auto& [name, value] : setup.condition.scales) {
-    schema::Scale& scale = *condition.add_scales();
-    scale.set_name(name);
-    scale.set_value(value);
-  }
+void Copy(Copying& io, model::SoakSetup& value, schema::SoakSetup& stored) {
+  CSNAKE_FIELD(name);
+  CSNAKE_FIELD(settings);
+  CSNAKE_FIELD(condition);
+  CSNAKE_FIELD(held);
 }
 
-bool Take(const schema::SoakSetup& stored, model::SoakSetup& out) {
-  out.name = stored.name();
-  for (const schema::Setting& setting : stored.settings())
-    if (!out.settings.emplace(setting.name(), setting.value()).second) return false;
-  if (stored.has_held() && !TakeHeld(stored.held(), out.held.emplace())) return false;
-  if (!stored.has_condition()) return true;
-  const schema::Condition& condition = stored.condition();
-  out.condition = {.rate = condition.rate(),
-                   .slowed_in = condition.slowed_in(),
-                   .cost_ns = condition.cost_ns(),
-                   .recovery_ns = condition.recovery_ns()};
-  for (const schema::Scale& scale : condition.scales())
-    if (scale.value() < 1 || !out.condition.scales.emplace(scale.name(), scale.value()).second) return false;
-  return condition.rate() >= 0 && condition.cost_ns() >= 0 &&
-         (!condition.has_slowed() || Take(condition.slowed(), out.condition.slowed.emplace()));
+void Copy(Copying& io, model::Trigger& value, schema::Trigger& stored) {
+  CSNAKE_FIELD(fault);
+  CSNAKE_FIELD(event);
+  CSNAKE_FIELD(program);
+  CSNAKE_FIELD(instance);
+  CSNAKE_FIELD(length_ns);
 }
 
-void Put(const model::Trigger& trigger, schema::Trigger& out) {
-  if (trigger.fault) Put(*trigger.fault, *out.mutable_fault());
-  out.set_event(trigger.event);
-  out.set_program(trigger.program);
-  out.set_instance(trigger.instance);
-  out.set_length_ns(trigger.length_ns);
+void Copy(Copying& io, model::LogLine& value, schema::LogLine& stored) {
+  CSNAKE_FIELD(text);
+  CSNAKE_FIELD(per_second);
 }
 
-bool Take(const schema::Trigger& stored, model::Trigger& out) {
-  out.event = stored.event();
-  out.program = stored.program();
-  out.instance = stored.instance();
-  out.length_ns = stored.length_ns();
-  return !stored.has_fault() || Take(stored.fault(), out.fault.emplace());
+void Copy(Copying& io, model::Window& value, schema::Window& stored) {
+  CSNAKE_FIELD(calm_ns);
+  CSNAKE_FIELD(patience_ns);
+  CSNAKE_FIELD(horizon_ns);
+  CSNAKE_FIELD(is_brief);
+  io.Require(std::min({value.calm_ns, value.patience_ns, value.horizon_ns}) >= 0);
 }
 
-bool Take(uint32_t stored, model::TrialRole& out) {
-  if (stored < 1 || stored > static_cast<uint32_t>(model::TrialRole::kLogWatch)) return false;
-  out = static_cast<model::TrialRole>(stored);
-  return true;
+static void Copy(Copying& io, model::Dips::Losses& losses, google::protobuf::RepeatedField<double>& stored) {
+  if (io.writes) return stored.Assign(losses.begin(), losses.end());
+  io.Require(stored.size() == model::kDipScales);
+  if (io.is_sound) std::ranges::copy(stored, losses.begin());
 }
 
-void Put(const std::vector<model::LogLine>& log, LogLines& out) {
-  for (const model::LogLine& line : log) {
-    schema::LogLine& stored = *out.Add();
-    stored.set_text(line.text);
-    stored.set_per_second(line.per_second);
-  }
-}
-
-void Take(const LogLines& stored, std::vector<model::LogLine>& out) {
-  for (const schema::LogLine& line : stored) out.push_back({.text = line.text(), .per_second = line.per_second()});
+void Copy(Copying& io, model::Dips& value, schema::Dips& stored) {
+  CSNAKE_FIELD(health);
+  CSNAKE_FIELD(signals);
 }
 
 }  // namespace csnake::store

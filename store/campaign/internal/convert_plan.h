@@ -1,25 +1,20 @@
-// store/campaign/internal/convert_plan.h — what trials and their records have in common, to and from the schema. Take() returns
-// false for a value that this release does not know. Private to store/.
+// store/campaign/internal/convert_plan.h — what trials, their records and sweeps have in common, to and from the schema.
 #pragma once
 
-#include <vector>
-
 #include "model/trials/soak.h"
-#include "store/campaign/internal/convert_fault.h"
+#include "store/campaign/internal/fields.h"
 
 namespace csnake::store {
 
-using Faults = google::protobuf::RepeatedPtrField<schema::Fault>;
-using LogLines = google::protobuf::RepeatedPtrField<schema::LogLine>;
+void Copy(Copying& io, model::Fault& value, schema::Fault& stored);
+void Copy(Copying& io, model::SoakSetup& value, schema::SoakSetup& stored);
+void Copy(Copying& io, model::Trigger& value, schema::Trigger& stored);
+void Copy(Copying& io, model::LogLine& value, schema::LogLine& stored);
+void Copy(Copying& io, model::Window& value, schema::Window& stored);
+void Copy(Copying& io, model::Dips& value, schema::Dips& stored);
 
-void Put(const std::vector<model::Fault>& faults, Faults& out);
-bool Take(const Faults& stored, std::vector<model::Fault>& out);
-void Put(const model::SoakSetup& setup, schema::SoakSetup& out);
-bool Take(const schema::SoakSetup& stored, model::SoakSetup& out);
-void Put(const model::Trigger& trigger, schema::Trigger& out);
-bool Take(const schema::Trigger& stored, model::Trigger& out);
-bool Take(uint32_t stored, model::TrialRole& out);
-void Put(const std::vector<model::LogLine>& log, LogLines& out);
-void Take(const LogLines& stored, std::vector<model::LogLine>& out);
+inline bool IsKnown(model::TrialRole role, model::Clock clock) {
+  return role >= model::TrialRole::kSweep && role <= model::TrialRole::kLogWatch && clock <= model::Clock::kSimulated;
+}
 
 }  // namespace csnake::store
