@@ -11,7 +11,6 @@
 #include <chrono>
 #include <cstring>
 #include <span>
-#include <utility>
 
 #include "instrument/hooks/page.h"
 
@@ -56,17 +55,7 @@ model::Result<RunPage> RunPage::Make(const std::string& directory, bool body_hoo
   return RunPage(page);
 }
 
-RunPage::RunPage(RunPage&& other) noexcept : page_(std::exchange(other.page_, nullptr)), next_(other.next_) {}
-
-RunPage& RunPage::operator=(RunPage&& other) noexcept {
-  std::swap(page_, other.page_);
-  std::swap(next_, other.next_);
-  return *this;
-}
-
-RunPage::~RunPage() {
-  if (page_ != nullptr) munmap(page_, CSNAKE_PAGE_BYTES);
-}
+void RunPage::Unmap::operator()(csnake_page* page) const { munmap(page, CSNAKE_PAGE_BYTES); }
 
 model::Result<int> RunPage::Arm(const Armed& armed) {
   constexpr int kPlaces = CSNAKE_PAGE_FAULTS;

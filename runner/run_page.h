@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <span>
 #include <string>
 
@@ -46,9 +47,6 @@ class RunPage {
   // `directory`: that of the spools.
   // Errors: kUnavailable  the file cannot be made or mapped.
   static model::Result<RunPage> Make(const std::string& directory, bool body_hooks);
-  RunPage(RunPage&& other) noexcept;
-  RunPage& operator=(RunPage&& other) noexcept;
-  ~RunPage();
 
   // Returns the number to ask for it. Errors: kInvalidArgument  CSNAKE_PAGE_FAULTS are armed already.
   model::Result<int> Arm(const Armed& armed);
@@ -72,8 +70,11 @@ class RunPage {
   void Lower(const model::LoweredLimit& limit);
 
  private:
+  struct Unmap {
+    void operator()(csnake_page* page) const;
+  };
   explicit RunPage(csnake_page* page) : page_(page) {}
-  csnake_page* page_;
+  std::unique_ptr<csnake_page, Unmap> page_;
   int next_ = 0;  // Place to arm next, if it is free: one that was just freed is taken last (instrument/hooks/page.h).
 };
 

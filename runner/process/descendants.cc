@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <csignal>
 #include <cstdlib>
 #include <ctime>
@@ -89,11 +90,7 @@ void AskAllToEnd(pid_t group) {
 
 }  // namespace
 
-int64_t Now() {
-  timespec now{};
-  clock_gettime(CLOCK_MONOTONIC, &now);
-  return (int64_t{now.tv_sec} * kSecond) + now.tv_nsec;
-}
+int64_t Now() { return std::chrono::nanoseconds(std::chrono::steady_clock::now().time_since_epoch()).count(); }
 
 std::optional<Signal> AwaitSignal(std::initializer_list<int> numbers, int64_t wait_ns, int ends) {
   sigset_t awaited;

@@ -16,6 +16,7 @@
 #include <array>
 #include <cerrno>
 #include <chrono>
+#include <cstring>
 #include <filesystem>
 #include <string_view>
 #include <system_error>
@@ -69,17 +70,16 @@ void SetGroups(const User& user, Report& report) {
 class SharedReport {
  public:
   SharedReport() : file_(memfd_create("csnake-report", MFD_CLOEXEC)) {
-    if (file_ >= 0 && ftruncate(file_, sizeof(Report)) == 0)
-      memory_ = mmap(nullptr, sizeof(Report), PROT_READ | PROT_WRITE, MAP_SHARED, file_, 0);
+    if (file_ && ftruncate(*file_, sizeof(Report)) == 0)
+      memory_ = mmap(nullptr, sizeof(Report), PROT_READ | PROT_WRITE, MAP_SHARED, *file_, 0);
   }
   ~SharedReport() {
     if (good()) munmap(memory_, sizeof(Report));
-    if (file_ >= 0) close(file_);
   }
   SharedReport(const SharedReport&) = delete;
   SharedReport& operator=(const SharedReport&) = delete;
   bool good() const { return memory_ != MAP_FAILED; }
-  int file() const { return file_; }
+  int file() const { return *file_; }
   void Set(const Command& command, const std::string& printed) {
     Report& report = *static_cast<Report*>(memory_);
     printed.copy(report.printed, kPrintedMax);
@@ -95,7 +95,7 @@ class SharedReport {
   const Report& operator*() const { return *static_cast<Report*>(memory_); }
 
  private:
-  int file_;
+  Descriptor file_;
   void* memory_ = MAP_FAILED;
 };
 
@@ -167,25 +167,6 @@ Exit Aborted(const Report& report, int number, std::string misbehaviour) {
   return exit;
 }
 
-std::string SignalName(int number) {
-  switch (number) {
-    case SIGHUP:
-      return "SIGHUP";
-    case SIGINT:
-      return "SIGINT";
-    case SIGQUIT:
-      return "SIGQUIT";
-    case SIGKILL:
-      return "SIGKILL";
-    case SIGTERM:
-      return "SIGTERM";
-    case SIGSTOP:
-      return "SIGSTOP";
-    default:
-      return "signal " + std::to_string(number);
-  }
-}
-
 }  // namespace
 
 const std::string& SupervisorPath() {
@@ -213,7 +194,7 @@ struct Process::State {
   std::unique_ptr<Terminal> terminal;
   std::unique_ptr<Terminal> pipe;  // With Command::appends, since a program could empty the file itself.
   pid_t supervisor = -1;
-  int handle = -1;      // Its pidfd.
+  Descriptor handle;    // Its pidfd.
   bool over = false;    // The supervisor ended, and everything with it.
   bool killed = false;  // At our request.
   bool froze = false;   // The reason for that request.
@@ -225,7 +206,6 @@ struct Process::State {
   ~State() {
     const std::atomic<int> stop = kStopNow;
     if (supervisor > 0) Await(stop, kStopNow);
-    if (handle >= 0) close(handle);
   }
 
   // The supervisor is reaped last, so that its number, which is also that of the run's session, stays taken.
@@ -257,10 +237,10 @@ struct Process::State {
 
   // Until the supervisor ends or `ms` have passed.
   void Pause(int ms) const {
-    pollfd entry{handle, POLLIN, 0};
+    pollfd entry{*handle, POLLIN, 0};
     if (clock)
       clock->RunUntil(clock->NowNs() + int64_t{ms} * 1'000'000);
-    else if (handle >= 0)
+    else if (handle)
       poll(&entry, 1, ms);
     else
       std::this_thread::sleep_for(std::chrono::milliseconds(std::min(ms, 2)));
@@ -296,10 +276,8 @@ std::string Process::LostProgram() const { return (*state_->report).lost > 0 ? (
 Result<Process> Process::Start(const Command& command) {
   for (const std::string& path : {command.output, command.printed}) {
     if (path.empty()) continue;
-    const int file = open(path.c_str(), O_WRONLY | O_CREAT | (command.appends ? 0 : O_TRUNC) | O_CLOEXEC, 0600);
-    if (file < 0)
-      return Fail(Code::kUnavailable, "cannot make " + path + ": " + ErrorText(errno) + "; free space there");
-    close(file);
+    const Descriptor file(open(path.c_str(), O_WRONLY | O_CREAT | (command.appends ? 0 : O_TRUNC) | O_CLOEXEC, 0600));
+    if (!file) return Fail(Code::kUnavailable, "cannot make " + path + ": " + ErrorText(errno) + "; free space there");
   }
   auto state = std::make_unique<State>();
   state->program = command.arguments.at(0);
@@ -324,7 +302,7 @@ Result<Process> Process::Start(const Command& command) {
   if (error != 0)
     return Fail(Code::kUnavailable, "cannot start " + state->program + ": " + ErrorText(error) + "; lower --jobs");
   if (command.clock) command.clock->AddSupervisor(state->supervisor);
-  state->handle = static_cast<int>(syscall(SYS_pidfd_open, state->supervisor, 0));
+  state->handle = Descriptor(static_cast<int>(syscall(SYS_pidfd_open, state->supervisor, 0)));
   return Process(std::move(state));
 }
 
@@ -366,7 +344,7 @@ Result<Exit> Process::End() const {
   if (state_->froze) return Aborted(report, 0, "it froze, because a signal stopped all its processes");
   if (state_->killed) return Fail(Code::kInterrupted, program + " was killed at the user's request");
   if (const int number = report.parent_signal; number != 0)
-    return Aborted(report, number, "it sent " + SignalName(number) + " to its parent process");
+    return Aborted(report, number, std::string("it sent SIG") + sigabbrev_np(number) + " to its parent process");
   if (!report.ended && !(report.finished && report.timed_out))
     return Aborted(report, SIGKILL, "its supervisor was killed");
   Exit exit = ToExit(report);
@@ -383,13 +361,12 @@ Result<Exit> Execute(const Command& command, const std::atomic<int>& stop, int k
 }
 
 std::string TailOf(const std::string& path, size_t bytes_max) {
-  const int file = open(path.c_str(), O_RDONLY | O_CLOEXEC);
-  if (file < 0) return "";
-  const off_t size = lseek(file, 0, SEEK_END);
+  const Descriptor file(open(path.c_str(), O_RDONLY | O_CLOEXEC));
+  if (!file) return "";
+  const off_t size = lseek(*file, 0, SEEK_END);
   const off_t begin = std::max<off_t>(0, size - static_cast<off_t>(bytes_max));
   std::string text(static_cast<size_t>(std::max<off_t>(0, size - begin)), '\0');
-  const ssize_t got = pread(file, text.data(), text.size(), begin);
-  close(file);
+  const ssize_t got = pread(*file, text.data(), text.size(), begin);
   text.resize(got > 0 ? static_cast<size_t>(got) : 0);
   const size_t line = text.find('\n');
   if (begin > 0 && line != std::string::npos && line + 1 < text.size()) text.erase(0, line + 1);

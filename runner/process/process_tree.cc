@@ -4,12 +4,12 @@
 #include <poll.h>
 #include <signal.h>
 #include <sys/syscall.h>
-#include <time.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <chrono>
 #include <cstdio>
 #include <cstring>
 #include <filesystem>
@@ -30,11 +30,7 @@ constexpr int64_t kSecond = 1'000'000'000;
 constexpr int64_t kFindAgain = kSecond / 2;
 constexpr int kDepthMax = 1000;  // Of a chain of parents that changes while it is read.
 
-int64_t Now() {
-  timespec now{};
-  clock_gettime(CLOCK_MONOTONIC, &now);
-  return int64_t{now.tv_sec} * kSecond + now.tv_nsec;
-}
+int64_t Now() { return std::chrono::nanoseconds(std::chrono::steady_clock::now().time_since_epoch()).count(); }
 
 struct Stat {
   pid_t parent = 0;
@@ -47,10 +43,8 @@ std::optional<Stat> StatOf(pid_t pid) {
   std::array<char, 64> path{};
   std::array<char, 1024> text{};
   std::snprintf(path.data(), path.size(), "/proc/%d/stat", pid);
-  const int file = open(path.data(), O_RDONLY | O_CLOEXEC);
-  if (file < 0) return std::nullopt;
-  const ssize_t size = read(file, text.data(), text.size() - 1);
-  close(file);
+  const Descriptor file(open(path.data(), O_RDONLY | O_CLOEXEC));
+  const ssize_t size = file ? read(*file, text.data(), text.size() - 1) : 0;
   const char* const name_end = size > 0 ? std::strrchr(text.data(), ')') : nullptr;  // A name may hold anything.
   char state = 0;
   int parent = 0;
@@ -101,8 +95,7 @@ std::string FileOf(pid_t pid, const char* name) { return "/proc/" + std::to_stri
 
 std::string LinkOf(pid_t pid, const char* name) {
   std::error_code error;
-  const auto path = std::filesystem::read_symlink(FileOf(pid, name), error);
-  return error ? "" : path.string();
+  return std::filesystem::read_symlink(FileOf(pid, name), error);
 }
 
 std::vector<std::string> TextsOf(pid_t pid, const char* name) {
@@ -135,33 +128,19 @@ std::vector<HeldProcess> Strays(pid_t supervisor, const std::string& variable) {
 HeldProcess::HeldProcess(pid_t pid)
     : pid_(pid), file_(static_cast<int>(syscall(SYS_pidfd_open, pid, 0))), start_(StatOf(pid).value_or(Stat{}).start) {}
 
-HeldProcess::HeldProcess(HeldProcess&& other) noexcept
-    : pid_(other.pid_), file_(std::exchange(other.file_, -1)), start_(other.start_) {}
-
-HeldProcess& HeldProcess::operator=(HeldProcess&& other) noexcept {
-  std::swap(pid_, other.pid_);
-  std::swap(file_, other.file_);
-  std::swap(start_, other.start_);
-  return *this;
-}
-
-HeldProcess::~HeldProcess() {
-  if (file_ >= 0) close(file_);
-}
-
 bool HeldProcess::Lives() const {
   const auto stat = StatOf(pid_);
   return stat && stat->start == start_ && !stat->ended;
 }
 
 bool HeldProcess::Signal(int number) const {
-  if (file_ >= 0 && syscall(SYS_pidfd_send_signal, file_, number, nullptr, 0) == 0) return true;
+  if (file_ && syscall(SYS_pidfd_send_signal, *file_, number, nullptr, 0) == 0) return true;
   return Lives() && kill(pid_, number) == 0;
 }
 
 bool HeldProcess::AwaitEnd(int timeout_ms) const {
-  pollfd entry{file_, POLLIN, 0};
-  if (file_ >= 0) return poll(&entry, 1, timeout_ms) == 1;
+  pollfd entry{*file_, POLLIN, 0};
+  if (file_) return poll(&entry, 1, timeout_ms) == 1;
   const int64_t until_ns = Now() + int64_t{timeout_ms} * (kSecond / 1000);
   while (Lives()) {
     if (Now() >= until_ns) return false;
@@ -242,10 +221,7 @@ void KillStrays(pid_t supervisor, const std::string& variable) {
   }
 }
 
-pid_t ParentOf(pid_t pid) {
-  const auto stat = StatOf(pid);
-  return stat ? stat->parent : 0;
-}
+pid_t ParentOf(pid_t pid) { return StatOf(pid).value_or(Stat{}).parent; }
 
 std::string ProgramOf(pid_t pid) {
   constexpr std::string_view kDeleted = " (deleted)";  // Built again since.

@@ -14,6 +14,8 @@
 #include <string>
 #include <vector>
 
+#include "runner/process/descriptor.h"
+
 namespace csnake::runner {
 
 // A process that cannot be taken for a later one with the same number. It is held by a pidfd; where there is
@@ -21,9 +23,6 @@ namespace csnake::runner {
 class HeldProcess {
  public:
   explicit HeldProcess(pid_t pid);
-  HeldProcess(HeldProcess&& other) noexcept;
-  HeldProcess& operator=(HeldProcess&& other) noexcept;
-  ~HeldProcess();
 
   pid_t pid() const { return pid_; }
   bool Signal(int number) const;  // False when it has ended.
@@ -34,7 +33,7 @@ class HeldProcess {
   bool Lives() const;
 
   pid_t pid_;
-  int file_;
+  Descriptor file_;
   int64_t start_;
 };
 

@@ -50,11 +50,8 @@ bool HasMark(int lock) {
 bool IsStale(const fs::path& directory) {
   struct stat status{};
   if (lstat(directory.c_str(), &status) != 0 || !S_ISDIR(status.st_mode) || status.st_uid != geteuid()) return false;
-  const int lock = open((directory / "lock").c_str(), O_RDWR | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
-  if (lock < 0) return false;
-  const bool stale = HasMark(lock) && flock(lock, LOCK_EX | LOCK_NB) == 0;
-  close(lock);
-  return stale;
+  const Descriptor lock(open((directory / "lock").c_str(), O_RDWR | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK));
+  return lock && HasMark(*lock) && flock(*lock, LOCK_EX | LOCK_NB) == 0;
 }
 
 void RemoveAllOf(const fs::path& stale) {
@@ -115,25 +112,15 @@ model::Result<std::unique_ptr<RunDirectories>> RunDirectories::Make(std::string 
                                         "; set TMPDIR to a directory with space");
   };
   if (mkdtemp(path.data()) == nullptr) return failed(errno);
-  const int lock = open((path + "/lock").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-  if (lock < 0) return failed(errno);
-  if (flock(lock, LOCK_EX | LOCK_NB) != 0) {
+  Descriptor lock(open((path + "/lock").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
+  if (!lock || flock(*lock, LOCK_EX | LOCK_NB) != 0) return failed(errno);
+  if (write(*lock, kMark.data(), kMark.size()) != static_cast<ssize_t>(kMark.size())) {
     const int number = errno;
-    close(lock);
-    return failed(number);
-  }
-  if (write(lock, kMark.data(), kMark.size()) != static_cast<ssize_t>(kMark.size())) {
-    const int number = errno;
-    close(lock);
+    lock = {};  // NFS keeps a folder in which a file is open.
     Remove(path);
     return failed(number);
   }
-  return std::unique_ptr<RunDirectories>(new RunDirectories(std::move(path), lock));
-}
-
-RunDirectories::~RunDirectories() {
-  Remove(path_);
-  close(lock_);
+  return std::unique_ptr<RunDirectories>(new RunDirectories(std::move(path), std::move(lock)));
 }
 
 model::Result<std::string> RunDirectories::Add() {

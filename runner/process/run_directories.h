@@ -14,6 +14,7 @@
 #include <string>
 
 #include "model/status.h"
+#include "runner/process/descriptor.h"
 
 namespace csnake::runner {
 
@@ -22,7 +23,7 @@ class RunDirectories {
   // Also deletes what dead processes of the same user left behind. `base` is for tests; empty: chosen as above.
   // Errors: kUnavailable  no directory can be made.
   static model::Result<std::unique_ptr<RunDirectories>> Make(std::string base = "");
-  ~RunDirectories();
+  ~RunDirectories() { Remove(path_); }
   RunDirectories(const RunDirectories&) = delete;
   RunDirectories& operator=(const RunDirectories&) = delete;
 
@@ -33,10 +34,10 @@ class RunDirectories {
   static void Remove(const std::string& directory);
 
  private:
-  RunDirectories(std::string path, int lock) : path_(std::move(path)), lock_(lock) {}
+  RunDirectories(std::string path, Descriptor lock) : path_(std::move(path)), lock_(std::move(lock)) {}
 
   std::string path_;
-  int lock_;
+  Descriptor lock_;
   std::atomic<int> next_ = 0;
 };
 

@@ -4,7 +4,6 @@
 #include <netinet/in.h>
 #include <sys/socket.h>
 #include <sys/un.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <array>
@@ -21,19 +20,16 @@ namespace {
 constexpr int kFirstPort = 12'000;
 constexpr int kPorts = 10'000;
 
-// A socket that is bound to `address`, or -1.
+// A socket that is bound to `address`, or none.
 template <typename Address>
-int Bind(int family, int type, const Address& address) {
-  const int file = socket(family, type | SOCK_CLOEXEC, 0);
-  if (file < 0 || bind(file, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0) return file;
-  const int error = errno;
-  close(file);
-  errno = error;
-  return -1;
+Descriptor Bind(int family, int type, const Address& address) {
+  Descriptor file(socket(family, type | SOCK_CLOEXEC, 0));
+  return file && bind(*file, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0 ? std::move(file)
+                                                                                               : Descriptor();
 }
 
 // An abstract socket is a lock that belongs to the network namespace, as the port does, and that ends with its owner.
-int Lock(int port) {
+Descriptor Lock(int port) {
   sockaddr_un address{};
   address.sun_family = AF_UNIX;
   fmt::format_to(&address.sun_path[1], "csnake-port-{}", port);
@@ -45,8 +41,7 @@ bool IsFree(int port, int type) {
   address.sin_family = AF_INET;
   address.sin_port = htons(static_cast<uint16_t>(port));
   address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-  const int file = Bind(AF_INET, type, address);
-  return file >= 0 && close(file) == 0;
+  return static_cast<bool>(Bind(AF_INET, type, address));
 }
 
 }  // namespace
@@ -56,15 +51,11 @@ model::Result<ReservedPort> ReservedPort::Make() {
   for (int i = 0; i < kPorts; ++i) {
     const int number = kFirstPort + ((first + i) % kPorts);
     ReservedPort port(number, Lock(number));
-    if (port.lock_ >= 0 && IsFree(number, SOCK_STREAM) && IsFree(number, SOCK_DGRAM)) return port;
+    if (port.lock_ && IsFree(number, SOCK_STREAM) && IsFree(number, SOCK_DGRAM)) return port;
   }
   return model::Fail(model::Code::kUnavailable,
                      fmt::format("no port from {} to {} of 127.0.0.1 can be used: {}", kFirstPort,
                                  kFirstPort + kPorts - 1, std::generic_category().message(errno)));
-}
-
-ReservedPort::~ReservedPort() {
-  if (lock_ >= 0) close(lock_);
 }
 
 bool Listens(pid_t process, int port) {

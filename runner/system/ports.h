@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "model/status.h"
+#include "runner/process/descriptor.h"
 
 namespace csnake::runner {
 
@@ -16,17 +17,14 @@ class ReservedPort {
  public:
   // Errors: kUnavailable  none is free.
   static model::Result<ReservedPort> Make();
-  ReservedPort(ReservedPort&& other) noexcept : number_(other.number_), lock_(std::exchange(other.lock_, -1)) {}
-  ReservedPort& operator=(ReservedPort&&) = delete;
-  ~ReservedPort();
 
   int number() const { return number_; }
 
  private:
-  ReservedPort(int number, int lock) : number_(number), lock_(lock) {}
+  ReservedPort(int number, Descriptor lock) : number_(number), lock_(std::move(lock)) {}
 
   int number_;
-  int lock_;
+  Descriptor lock_;
 };
 
 // Whether a TCP socket listens on the port, or a UDP socket is bound to it, in the network namespace of `process`.

@@ -6,20 +6,19 @@
 #include <cstdint>
 #include <string>
 
+#include "runner/process/descriptor.h"
+
 namespace csnake::runner {
 
 class Unrecorded {
  public:
   // `spools`: their folder. Where no FIFO can be made the count stays 0, and only followers.h sees such processes.
   explicit Unrecorded(const std::string& spools);
-  ~Unrecorded();
-  Unrecorded(const Unrecorded&) = delete;
-  Unrecorded& operator=(const Unrecorded&) = delete;
 
   uint64_t Count() const;  // At most PIPE_BUF.
 
  private:
-  int file_ = -1;
+  Descriptor file_;
   int filled_ = 0;
 };
 
