@@ -11,10 +11,8 @@
 
 #include "runner/intercept/keeper/simulated_clock.h"
 #include "runner/intercept/relay/page.h"
-#include "runner/process/descriptor.h"
 #include "runner/process/run_directories.h"
 #include "runner/process/shared_page.h"
-#include "runner/system/relay.h"
 
 namespace csnake::runner {
 namespace {
@@ -40,125 +38,10 @@ std::string WhyEnded(const Result<Exit>& exit, const std::string& output) {
   return printed.empty() ? ToText(*exit) : printed;
 }
 
-class RunningRelay final : public Relay {
- public:
-  RunningRelay(std::vector<std::string> members, Command command, std::shared_ptr<relay::Page> page, Descriptor bell,
-               Process process)
-      : members_(std::move(members)),
-        command_(std::move(command)),
-        page_(std::move(page)),
-        bell_(std::move(bell)),
-        process_(std::move(process)) {
-    Tell();
-  }
-
-  void GiveTo(const std::string& member, Command& command) const override {
-    if (HasLinks() || HasDiskOf(member))
-      SetVariable(command.environment, std::string(relay::kMemberVariable) + "=" + std::to_string(NumberOf(member)) +
-                                           ":" + command_.directory);
-  }
-
-  void Cut(const std::string& from, const std::string& to, bool is_cut) override {
-    if (Knows(from) && Knows(to)) Set(Of(from).cut_to[NumberOf(to)], is_cut);
-  }
-  void Reset(const std::string& one, const std::string& other, bool is_on) override {
-    if (!Knows(one) || !Knows(other)) return;
-    Of(one).resets[NumberOf(other)] = is_on;
-    Set(Of(other).resets[NumberOf(one)], is_on);
-  }
-  void SetBandwidth(const std::string& member, int64_t each_ns) override {
-    if (Knows(member)) Set(Of(member).link_ns, each_ns);
-  }
-  void SetDelay(const std::string& member, int64_t delay_ns) override {
-    if (Knows(member)) Set(Of(member).delay_ns, delay_ns);
-  }
-  void SetDiskCost(const std::string& member, Activity activity, int64_t each_ns) override {
-    if (Knows(member) && activity <= Activity::kSync) Set(Of(member).disk_ns[std::to_underlying(activity)], each_ns);
-  }
-  void StallDisk(const std::string& member, bool is_stalled) override {
-    if (Knows(member)) Set(Of(member).is_stalled, is_stalled);
-  }
-
-  bool HasLinks() const override { return page_->has_links; }
-  bool HasDiskOf(const std::string& member) const override {
-    return NumberOf(member) < members_.size() && page_->has_disk[NumberOf(member)];
-  }
-
-  LinkCounts CountsOf(const std::string& member) const override {
-    if (NumberOf(member) == members_.size()) return {};
-    const relay::Counts& counts = page_->counts[NumberOf(member)];
-    return {.bytes = counts.bytes,
-            .sent_bytes = counts.sent_bytes,
-            .pieces = counts.pieces,
-            .held = counts.held,
-            .resets = counts.resets,
-            .read_bytes = counts.disk[relay::kRead],
-            .written_bytes = counts.disk[relay::kWrite],
-            .syncs = counts.disk[relay::kSync],
-            .stalled = counts.stalled,
-            .stalled_syncs = counts.stalled_syncs,
-            .paid = counts.paid};
-  }
-
-  std::string BypassBetween(const std::string& one, const std::string& other, bool slows) const override {
-    const size_t a = NumberOf(one), b = NumberOf(other);
-    if (a == b || std::max(a, b) == members_.size()) return "";
-    const int found = page_->counts[a].bypasses[b] | page_->counts[b].bypasses[a];
-    const std::string between = " between " + one + " and " + other + "; ";
-    if ((found & relay::kUnixSocket) != 0) return "the Unix socket" + between + "let them talk over TCP";
-    if ((found & relay::kMulticast) != 0) return "the multicast" + between + "give them each other's addresses";
-    if ((found & relay::kOtherProtocol) != 0) return "the SCTP or raw sockets" + between + "let them use TCP or UDP";
-    if ((found & relay::kDirectStream) != 0)
-      return "a connection" + between + "it was handed over, or made by io_uring";
-    if (slows && (found & relay::kUnslowedDatagrams) != 0)
-      return "the broadcast or connected UDP socket" + between + "let them talk over TCP";
-    return "";
-  }
-
-  std::string Failure() override {
-    if (!process_.Running()) return "the relay has ended: " + WhyEnded(process_.End(), command_.output);
-    if (!page_->has_missed) return failure_;
-    return "the relay has missed calls of " + members_.at(page_->missed_member) + ", because " + page_->missed_because;
-  }
-
- private:
-  size_t NumberOf(const std::string& member) const {
-    return static_cast<size_t>(std::ranges::find(members_, member) - members_.begin());
-  }
-  relay::Settings& Of(const std::string& member) { return page_->settings[NumberOf(member)]; }
-
-  bool Knows(const std::string& member) {
-    if (NumberOf(member) < members_.size()) return true;
-    failure_ = "the relay has no member \"" + member + "\"";
-    return false;
-  }
-
-  template <typename Value>
-  void Set(Value& setting, Value value) {
-    if (std::exchange(setting, value) != value) Tell();
-  }
-
-  // The relay answers while a simulated clock stands, too.
-  void Tell() {
-    constexpr useconds_t kLookUs = 50;
-    const uint64_t asked = ++page_->asked;
-    const int64_t end_ns = write(*bell_, "", 1) == 1 && failure_.empty() ? NowNsOn(nullptr) + kPatienceNs : 0;
-    while (page_->obeyed != asked && process_.Running() && NowNsOn(nullptr) < end_ns) usleep(kLookUs);
-    if (page_->obeyed != asked && failure_.empty()) failure_ = "the relay does not answer";
-  }
-
-  const std::vector<std::string> members_;
-  const Command command_;
-  const std::shared_ptr<relay::Page> page_;
-  const Descriptor bell_;
-  Process process_;
-  std::string failure_;
-};
-
 // Runs a relay with one member, and returns what went wrong.
 std::string TryRelay(const std::string& directory) {
   const std::string member = "a test program";
-  const auto started = Relay::Start({member}, {.links = true}, directory, 0, nullptr);
+  const auto started = Links::Start({member}, {.links = true}, directory, 0, nullptr);
   if (!started) return started.error().message;
   Command command{{RelayPath(), relay::kTryArgument}, TargetEnvironment(), "/", directory + "/output", kPatienceNs};
   (*started)->GiveTo(member, command);
@@ -171,7 +54,110 @@ std::string TryRelay(const std::string& directory) {
 
 }  // namespace
 
-Result<std::shared_ptr<Relay>> Relay::Start(std::vector<std::string> members, const Relaying& relaying,
+Links::Links(std::vector<std::string> members, Command command, std::shared_ptr<relay::Page> page, Descriptor bell,
+             Process process)
+    : members_(std::move(members)),
+      command_(std::move(command)),
+      page_(std::move(page)),
+      bell_(std::move(bell)),
+      process_(std::move(process)) {
+  Tell();
+}
+
+void Links::GiveTo(const std::string& member, Command& command) const {
+  if (HasLinks() || HasDiskOf(member))
+    SetVariable(command.environment, std::string(relay::kMemberVariable) + "=" + std::to_string(NumberOf(member)) +
+                                         ":" + command_.directory);
+}
+
+void Links::Cut(const std::string& from, const std::string& to, bool is_cut) {
+  if (Knows(from) && Knows(to)) Set(Of(from).cut_to[NumberOf(to)], is_cut);
+}
+void Links::Reset(const std::string& one, const std::string& other, bool is_on) {
+  if (!Knows(one) || !Knows(other)) return;
+  Of(one).resets[NumberOf(other)] = is_on;
+  Set(Of(other).resets[NumberOf(one)], is_on);
+}
+void Links::SetBandwidth(const std::string& member, int64_t each_ns) {
+  if (Knows(member)) Set(Of(member).link_ns, each_ns);
+}
+void Links::SetDelay(const std::string& member, int64_t delay_ns) {
+  if (Knows(member)) Set(Of(member).delay_ns, delay_ns);
+}
+void Links::SetDiskCost(const std::string& member, Activity activity, int64_t each_ns) {
+  if (Knows(member) && activity <= Activity::kSync) Set(Of(member).disk_ns[std::to_underlying(activity)], each_ns);
+}
+void Links::StallDisk(const std::string& member, bool is_stalled) {
+  if (Knows(member)) Set(Of(member).is_stalled, is_stalled);
+}
+
+bool Links::HasLinks() const { return page_->has_links; }
+bool Links::HasDiskOf(const std::string& member) const {
+  return NumberOf(member) < members_.size() && page_->has_disk[NumberOf(member)];
+}
+
+LinkCounts Links::CountsOf(const std::string& member) const {
+  if (NumberOf(member) == members_.size()) return {};
+  const relay::Counts& counts = page_->counts[NumberOf(member)];
+  return {.bytes = counts.bytes,
+          .sent_bytes = counts.sent_bytes,
+          .pieces = counts.pieces,
+          .held = counts.held,
+          .resets = counts.resets,
+          .read_bytes = counts.disk[relay::kRead],
+          .written_bytes = counts.disk[relay::kWrite],
+          .syncs = counts.disk[relay::kSync],
+          .stalled = counts.stalled,
+          .stalled_syncs = counts.stalled_syncs,
+          .paid = counts.paid};
+}
+
+std::string Links::BypassBetween(const std::string& one, const std::string& other, bool slows) const {
+  const size_t a = NumberOf(one), b = NumberOf(other);
+  if (a == b || std::max(a, b) == members_.size()) return "";
+  const int found = page_->counts[a].bypasses[b] | page_->counts[b].bypasses[a];
+  const std::string between = " between " + one + " and " + other + "; ";
+  if ((found & relay::kUnixSocket) != 0) return "the Unix socket" + between + "let them talk over TCP";
+  if ((found & relay::kMulticast) != 0) return "the multicast" + between + "give them each other's addresses";
+  if ((found & relay::kOtherProtocol) != 0) return "the SCTP or raw sockets" + between + "let them use TCP or UDP";
+  if ((found & relay::kDirectStream) != 0) return "a connection" + between + "it was handed over, or made by io_uring";
+  if (slows && (found & relay::kUnslowedDatagrams) != 0)
+    return "the broadcast or connected UDP socket" + between + "let them talk over TCP";
+  return "";
+}
+
+std::string Links::Failure() {
+  if (!process_.Running()) return "the relay has ended: " + WhyEnded(process_.End(), command_.output);
+  if (!page_->has_missed) return failure_;
+  return "the relay has missed calls of " + members_.at(page_->missed_member) + ", because " + page_->missed_because;
+}
+
+size_t Links::NumberOf(const std::string& member) const {
+  return static_cast<size_t>(std::ranges::find(members_, member) - members_.begin());
+}
+relay::Settings& Links::Of(const std::string& member) { return page_->settings[NumberOf(member)]; }
+
+bool Links::Knows(const std::string& member) {
+  if (NumberOf(member) < members_.size()) return true;
+  failure_ = "the relay has no member \"" + member + "\"";
+  return false;
+}
+
+template <typename Value>
+void Links::Set(Value& setting, Value value) {
+  if (std::exchange(setting, value) != value) Tell();
+}
+
+// The relay answers while a simulated clock stands, too.
+void Links::Tell() {
+  constexpr useconds_t kLookUs = 50;
+  const uint64_t asked = ++page_->asked;
+  const int64_t end_ns = write(*bell_, "", 1) == 1 && failure_.empty() ? NowNsOn(nullptr) + kPatienceNs : 0;
+  while (page_->obeyed != asked && process_.Running() && NowNsOn(nullptr) < end_ns) usleep(kLookUs);
+  if (page_->obeyed != asked && failure_.empty()) failure_ = "the relay does not answer";
+}
+
+Result<std::shared_ptr<Links>> Links::Start(std::vector<std::string> members, const Relaying& relaying,
                                             const std::string& directory, int network, SimulatedClock* clock) {
   if (members.size() > relay::kMembersMax)
     return Fail(Code::kInvalidArgument,
@@ -194,8 +180,8 @@ Result<std::shared_ptr<Relay>> Relay::Start(std::vector<std::string> members, co
   if (clock != nullptr) clock->GiveTo(command);
   auto process = Process::Start(command);
   if (!process) return std::unexpected(process.error());
-  auto running = std::make_shared<RunningRelay>(std::move(members), std::move(command), *std::move(page),
-                                                std::move(bell), *std::move(process));
+  std::shared_ptr<Links> running(
+      new Links(std::move(members), std::move(command), *std::move(page), std::move(bell), *std::move(process)));
   if (std::string failure = running->Failure(); !failure.empty()) return Fail(Code::kUnavailable, std::move(failure));
   return running;
 }

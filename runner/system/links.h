@@ -1,14 +1,24 @@
-// runner/system/links.h — the relay of one system, as CSnake steers it.
+// runner/system/links.h — the relay of one system (runner/intercept/relay/README.md), as CSnake starts and steers it.
 //
 // A member is a server by its name, or the load by model::kLoadMember. Commands that prepare or ask the system are none,
 // and reach every server. Every setting holds for connections that exist and for later ones, also after a restart.
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <string>
+#include <vector>
 
 #include "model/runs/activity.h"
 #include "model/status.h"
+#include "runner/process/descriptor.h"
+#include "runner/process/process.h"
+#include "runner/system/relaying.h"
+
+namespace csnake::relay {
+struct Page;
+struct Settings;
+}  // namespace csnake::relay
 
 namespace csnake::runner {
 
@@ -24,32 +34,51 @@ struct LinkCounts {
   uint64_t paid = 0;                                      // Pieces and calls that had a cost.
 };
 
-// A setting is in force when the system next runs. Threads: one at a time.
+// It must outlive the processes of its members. A setting is in force when the system next runs. Threads: one at a time.
 class Links {
  public:
-  Links() = default;
-  Links(const Links&) = delete;
-  Links& operator=(const Links&) = delete;
-  virtual ~Links() = default;
+  // `directory` is that of the run, `network` is for Command::network, and `clock` is null in real time.
+  // Errors: kInvalidArgument  there are too many members, or a disk is that of none;
+  //         kUnavailable      it does not start.
+  static model::Result<std::shared_ptr<Links>> Start(std::vector<std::string> members, const Relaying& relaying,
+                                                     const std::string& directory, int network, SimulatedClock* clock);
+  void GiveTo(const std::string& member, Command& command) const;
 
-  virtual void Cut(const std::string& from, const std::string& to, bool is_cut) = 0;  // One direction.
+  void Cut(const std::string& from, const std::string& to, bool is_cut);  // One direction.
   // Resets the connections between the two, and while it stays on each new one.
-  virtual void Reset(const std::string& one, const std::string& other, bool is_on) = 0;
+  void Reset(const std::string& one, const std::string& other, bool is_on);
   // The time for model::kActivityBytes. All links of the member share it, each direction by itself. 0: none.
-  virtual void SetBandwidth(const std::string& member, int64_t each_ns) = 0;
+  void SetBandwidth(const std::string& member, int64_t each_ns);
   // One way, in both directions. A link has the longer delay of its two ends.
-  virtual void SetDelay(const std::string& member, int64_t delay_ns) = 0;
+  void SetDelay(const std::string& member, int64_t delay_ns);
   // Of kRead, kWrite or kSync, as the activity library charges it.
-  virtual void SetDiskCost(const std::string& member, model::Activity activity, int64_t each_ns) = 0;
-  virtual void StallDisk(const std::string& member, bool is_stalled) = 0;  // All its calls on files wait.
+  void SetDiskCost(const std::string& member, model::Activity activity, int64_t each_ns);
+  void StallDisk(const std::string& member, bool is_stalled);  // All its calls on files wait.
 
-  virtual bool HasLinks() const = 0;
-  virtual bool HasDiskOf(const std::string& member) const = 0;
-  virtual LinkCounts CountsOf(const std::string& member) const = 0;
+  bool HasLinks() const;
+  bool HasDiskOf(const std::string& member) const;
+  LinkCounts CountsOf(const std::string& member) const;
   // How the two have reached each other past the relay since links have had a fault, with a remedy. Empty is the rule.
   // `slows`: the fault is a bandwidth or a delay.
-  virtual std::string BypassBetween(const std::string& one, const std::string& other, bool slows) const = 0;
-  virtual std::string Failure() = 0;  // Why the relay has ended, or has missed a member's calls. Empty is the rule.
+  std::string BypassBetween(const std::string& one, const std::string& other, bool slows) const;
+  std::string Failure();  // Why the relay has ended, or has missed a member's calls. Empty is the rule.
+
+ private:
+  Links(std::vector<std::string> members, Command command, std::shared_ptr<relay::Page> page, Descriptor bell,
+        Process process);
+  size_t NumberOf(const std::string& member) const;
+  relay::Settings& Of(const std::string& member);
+  bool Knows(const std::string& member);
+  template <typename Value>
+  void Set(Value& setting, Value value);
+  void Tell();
+
+  const std::vector<std::string> members_;
+  const Command command_;
+  const std::shared_ptr<relay::Page> page_;
+  const Descriptor bell_;
+  Process process_;
+  std::string failure_;
 };
 
 // Why this machine runs no relay, as a sentence that says what to do. Empty: it does. It is tried once.

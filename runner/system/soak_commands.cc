@@ -16,7 +16,6 @@
 #include "runner/process/run_directories.h"
 #include "runner/programs.h"
 #include "runner/shell.h"
-#include "runner/system/relay.h"
 #include "runner/tests/execute.h"
 
 namespace csnake::runner {
@@ -58,13 +57,11 @@ Result<SoakCommands> SoakCommands::Make(const config::Config& config, const conf
   if (!WhyNoRelay().empty()) return Fail(Code::kUnavailable, WhyNoRelay());
   Words members{std::string(model::kLoadMember)};
   for (const config::Server& server : soak.servers) members.push_back(server.name);
-  auto relay = Relay::Start(std::move(members), relaying, directory, made.network_.pid, made.simulated());
+  auto relay = Links::Start(std::move(members), relaying, directory, made.network_.pid, made.simulated());
   if (!relay) return std::unexpected(relay.error());
   made.relay_ = *std::move(relay);
   return made;
 }
-
-Links* SoakCommands::links() const { return relay_.get(); }
 
 Result<void> SoakCommands::Check(const std::string& text) const {
   for (const std::string& name : config::PlaceholdersIn(text)) {

@@ -22,8 +22,6 @@
 
 namespace csnake::runner {
 
-class Relay;
-
 // It owns the ports, the network and the relay of the system, so it must outlive the processes.
 class SoakCommands {
  public:
@@ -31,7 +29,7 @@ class SoakCommands {
   using Settings = std::map<std::string, std::string>;
 
   // `simulated`: null for real time. `directory` is that of the run.
-  // Errors: those of Check(), ReservedPort, MakeSoakNetwork() and Relay; kUnavailable with WhyNoRelay().
+  // Errors: those of Check(), ReservedPort, MakeSoakNetwork() and Links; kUnavailable with WhyNoRelay().
   static model::Result<SoakCommands> Make(const config::Config& config, const config::Soak& soak,
                                           const Settings& settings, std::shared_ptr<SimulatedClock> simulated,
                                           const std::string& directory, const Relaying& relaying = {});
@@ -69,7 +67,7 @@ class SoakCommands {
   const std::string& directory() const { return directory_; }
   std::string KilledFile() const { return directory_ + "/killed"; }  // It tells the load who is gone for good.
   SimulatedClock* simulated() const { return simulated_.get(); }     // Null in real time.
-  Links* links() const;                                              // Null without a relay.
+  Links* links() const { return relay_.get(); }                      // Null without a relay.
   // On the clock that all its commands have.
   int64_t NowNs() const { return NowNsOn(simulated()); }
   void RestUntil(int64_t end_ns) const { RestUntilOn(simulated(), end_ns); }
@@ -87,7 +85,7 @@ class SoakCommands {
   std::vector<ReservedPort> ports_;
   SoakNetwork network_;
   std::shared_ptr<SimulatedClock> simulated_;
-  std::shared_ptr<Relay> relay_;
+  std::shared_ptr<Links> relay_;
 };
 
 // Asks a program of a system to end, and waits a short time for that, so that the next one ends after it. One that
