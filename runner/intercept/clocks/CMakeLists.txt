@@ -1,6 +1,6 @@
 # It is preloaded into programs of any kind, so it needs nothing but the C library, also when CSnake has a sanitizer.
-add_library(csnake_simulated MODULE derived.c next.c syscalls.c simulated/calls.c simulated/now.c simulated/sockets.c
-            simulated/timers.c simulated/files.c simulated/streams.c simulated/transfers.c simulated/wait.c simulated/waits.c)
+add_library(csnake_simulated MODULE derived.c files.c next.c now.c sockets.c streams.c syscalls.c timers.c transfers.c wait.c
+            waits.c)
 target_compile_definitions(csnake_simulated PRIVATE _GNU_SOURCE)
 target_include_directories(csnake_simulated PRIVATE ${PROJECT_SOURCE_DIR})
 # The kernel takes NULL for some arguments that the C library declares as never null.

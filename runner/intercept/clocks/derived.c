@@ -9,28 +9,24 @@
 #include <threads.h>
 #include <unistd.h>
 
-#include "internal.h"
-
-static void SetToNow(struct timeval* now) {
-  const struct timespec exact = FastNow(CLOCK_REALTIME);
-  if (now) *now = (struct timeval){exact.tv_sec, exact.tv_nsec / kNsPerUs};
-}
+#include "wait.h"
 
 int gettimeofday(struct timeval* now, void* zone) {
   if (zone && NEXT(gettimeofday)(now, zone) != 0) return -1;
-  SetToNow(now);
+  const struct timespec exact = SimulatedNow(CLOCK_REALTIME);
+  if (now) *now = (struct timeval){exact.tv_sec, exact.tv_nsec / kNsPerUs};
   return 0;
 }
 
 time_t time(time_t* copy) {
-  const time_t now = FastNow(CLOCK_REALTIME).tv_sec;
+  const time_t now = SimulatedNow(CLOCK_REALTIME).tv_sec;
   if (copy) *copy = now;
   return now;
 }
 
 int timespec_get(struct timespec* now, int base) {
   if (base != TIME_UTC) return NEXT(timespec_get)(now, base);
-  *now = FastNow(CLOCK_REALTIME);
+  *now = SimulatedNow(CLOCK_REALTIME);
   return base;
 }
 
@@ -75,11 +71,7 @@ int epoll_wait(int file, struct epoll_event* events, int most, int ms) {
 }
 
 int timer_create(clockid_t clock, struct sigevent* event, timer_t* timer) {
-  if (NEXT_TIMER(timer_create)(BaseOf(clock), event, timer) != 0) return -1;
-  if (NoteTimer(*timer, clock)) return 0;
-  timer_delete(*timer);
-  errno = EAGAIN;
-  return -1;
+  return NEXT_TIMER(timer_create)(BaseOf(clock), event, timer) != 0 ? -1 : NoteTimer(*timer, clock);
 }
 
 unsigned alarm(unsigned seconds) {

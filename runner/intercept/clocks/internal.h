@@ -1,4 +1,4 @@
-/* runner/intercept/clocks/internal.h — what the files of this library share. */
+/* runner/intercept/clocks/internal.h — next.c, which the activity library uses too, and the units of time. */
 #ifndef CSNAKE_RUNTIME_CLOCKS_INTERNAL_H_
 #define CSNAKE_RUNTIME_CLOCKS_INTERNAL_H_
 
@@ -11,8 +11,6 @@
 enum { kNsPerUs = 1000, kNsPerMs = 1000000, kUsPerSecond = 1000000, kNsPerSecond = 1000000000 };
 enum { kArguments = 6 };
 static const int64_t kNeverSeconds = 4000000000; /* The sum of two times in nanoseconds may overflow beyond it. */
-
-/* next.c */
 
 typedef struct Next {
   const char* name;
@@ -50,31 +48,17 @@ int ReadClock(clockid_t clock, struct timespec* now);
 int64_t RealNs(clockid_t clock);
 /* CLOCK_REALTIME or CLOCK_MONOTONIC for their kin (coarse, raw, boot, atomic time); any other clock stays as it is. */
 clockid_t BaseOf(clockid_t clock);
-int IsFast(clockid_t clock);
+int IsSimulated(clockid_t clock);
 /* The supervisor has the environment of its program, and loads libraries when it is built with a sanitizer. */
 int IsSupervisor(void);
 
 static inline int64_t ToNs(struct timespec time) { return time.tv_sec * kNsPerSecond + time.tv_nsec; }
 static inline struct timespec FromNs(int64_t ns) { return (struct timespec){ns / kNsPerSecond, ns % kNsPerSecond}; }
-/* False when it is NULL, invalid or centuries away. */
-static inline int IsTime(const struct timespec* time) {
-  return time && time->tv_sec >= 0 && time->tv_sec < kNeverSeconds && time->tv_nsec >= 0 &&
-         time->tv_nsec < kNsPerSecond;
+static inline int IsValid(const struct timespec* time) {
+  return time->tv_sec >= 0 && time->tv_nsec >= 0 && time->tv_nsec < kNsPerSecond;
 }
-
-/* simulated/ */
-
-/* How far the program's clocks are ahead of the real ones. */
-int64_t LeadNs(void);
-/* The program's time on a clock that is fast. */
-struct timespec FastNow(clockid_t clock);
-/* System calls whose argument `place` is a length, a deadline, or a length into which the rest is written back. */
-long CallWithLength(long number, Argument* a, int place);
-long CallWithDeadline(long number, Argument* a, int place);
-long CallWithRest(long number, Argument* a, int place);
-long CallOther(long number, Argument* a);
-/* Remembers the clock of a new POSIX timer. Returns 0 when there is no room for that. */
-int NoteTimer(timer_t timer, clockid_t clock);
+/* False when it is NULL, invalid or centuries away. */
+static inline int IsTime(const struct timespec* time) { return time && IsValid(time) && time->tv_sec < kNeverSeconds; }
 
 #pragma GCC visibility pop
 

@@ -74,6 +74,6 @@ clockid_t BaseOf(clockid_t clock) {
   }
 }
 
-int IsFast(clockid_t clock) { return BaseOf(clock) == CLOCK_REALTIME || BaseOf(clock) == CLOCK_MONOTONIC; }
+int IsSimulated(clockid_t clock) { return BaseOf(clock) == CLOCK_REALTIME || BaseOf(clock) == CLOCK_MONOTONIC; }
 
 int IsSupervisor(void) { return strcmp(program_invocation_short_name, "csnake-supervisor") == 0; }

@@ -1,6 +1,6 @@
 // runner/intercept/keeper/simulated_clock.h — one clock for all processes of a system, which jumps when every thread waits.
 //
-//   Make() => GiveTo(each command) => runner/intercept/clocks/simulated/ in its processes => RunUntil(), again and again
+//   Make() => GiveTo(each command) => runner/intercept/clocks/ in its processes => RunUntil(), again and again
 //
 // The clock advances by the processor time that the system gets, and in step with real time while a thread waits for
 // the disk or the kernel owes a packet. Whoever calls RunUntil() is its keeper. Between two calls it stands, so what

@@ -1,12 +1,10 @@
-/* runner/intercept/clocks/simulated/sockets.c — keeps the kernel's timers of TCP, which are real, from deciding anything.
+/* runner/intercept/clocks/sockets.c — keeps the kernel's timers of TCP, which are real, from deciding anything.
  *
  *   Nagle's algorithm, corking, pacing    are turned off
  *   a delayed ACK                         is sent when the program reads
  *   a dropped SYN or segment              is sent again by the kernel; the keeper does not jump until then
  *
  * Buffers and accept queues keep their sizes. A connection to a process outside the system is told to the keeper. */
-#include "sockets.h"
-
 #include <arpa/inet.h>
 #include <linux/sock_diag.h>
 #include <netinet/in.h>
@@ -17,6 +15,8 @@
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/un.h>
+
+#include "wait.h"
 
 enum { kFiles = 4096 }; /* Higher descriptors share these places, which costs a needless look at most. */
 static const int64_t kDropsEveryNs = 5000000;
@@ -171,8 +171,8 @@ static void CheckLocalPeer(int file, const Address* to, socklen_t bytes) {
     return;
   char text[sizeof Clock()->refusal_detail];
   const int is_abstract = to->local.sun_path[0] == '\0';
-  (void)snprintf(text, sizeof text, "the socket %.*s", (int)(bytes - offsetof(struct sockaddr_un, sun_path)) - is_abstract,
-                 to->local.sun_path + is_abstract);
+  (void)snprintf(text, sizeof text, "the socket %.*s",
+                 (int)(bytes - offsetof(struct sockaddr_un, sun_path)) - is_abstract, to->local.sun_path + is_abstract);
   Refuse(CSNAKE_TALKS_TO_OUTSIDE, text);
 }
 

@@ -1,4 +1,4 @@
-/* runner/intercept/clocks/simulated/waits.c — the C library's functions that sleep, or wait for descriptors, threads and
+/* runner/intercept/clocks/waits.c — the C library's functions that sleep, or wait for descriptors, threads and
  * processes.
  *
  * A wait without an end needs no replacement to be right. It has one so that the keeper hears of it at once. */
@@ -30,7 +30,7 @@ int clock_nanosleep(clockid_t clock, int flags, const struct timespec* time, str
                                KERNEL(SYS_clock_nanosleep, CLOCK_MONOTONIC, TIMER_ABSTIME, (long)wait.limit));
     return slept == 0 ? 0 : errno;
   }
-  if (!IsFast(clock) || !Clock()) return NEXT(clock_nanosleep)(clock, flags, time, rest);
+  if (!IsSimulated(clock) || !Clock()) return NEXT(clock_nanosleep)(clock, flags, time, rest);
   const Wait wait = flags & TIMER_ABSTIME ? WaitUntil(clock, time, kSleeps) : WaitFor(time, kSleeps);
   /* The kernel lets even a sleep of 0 last, and programs use that to let others run. */
   int error = NEXT(clock_nanosleep)(BaseOf(clock), wait.slot < 0 ? flags : TIMER_ABSTIME, wait.limit, NULL);

@@ -1,4 +1,4 @@
-/* runner/intercept/clocks/simulated/now.c — finds the clock, gives each thread its slot, and charges its work. Everything here
+/* runner/intercept/clocks/now.c — finds the clock, gives each thread its slot, and charges its work. Everything here
  * may run before the constructors, inside malloc and in a signal handler. */
 #include <aio.h>
 #include <fcntl.h>
@@ -21,7 +21,7 @@ static const int64_t kUnknownNs = -1;
 typedef struct Thread {
   int process; /* For which the rest holds; 0 before the first call. */
   int slot;
-  int64_t read_ns;  /* Real time of its last reading, or kUnknownNs. */
+  int64_t read_ns;      /* Real time of its last reading, or kUnknownNs. */
   int64_t estimated_ns; /* Since it asked the kernel last. */
 } Thread;
 
@@ -130,7 +130,8 @@ int64_t NowNs(void) {
   self.read_ns = real_ns;
   self.estimated_ns += step_ns;
   if (step_ns < kShortStepNs && self.estimated_ns < kEstimateMaxNs)
-    return csnake_charge(the_clock, slot, __atomic_load_n(&the_clock->slot[slot].charged_ns, __ATOMIC_RELAXED) + step_ns);
+    return csnake_charge(the_clock, slot,
+                         __atomic_load_n(&the_clock->slot[slot].charged_ns, __ATOMIC_RELAXED) + step_ns);
   self.estimated_ns = 0;
   return csnake_charge(the_clock, slot, RealNs(CLOCK_THREAD_CPUTIME_ID));
 }
@@ -146,15 +147,15 @@ int64_t DeadlineNs(clockid_t clock, struct timespec end) {
 
 int64_t LeadNs(void) { return Clock() ? NowNs() - RealNs(CLOCK_MONOTONIC) : 0; }
 
-struct timespec FastNow(clockid_t clock) {
+struct timespec SimulatedNow(clockid_t clock) {
   if (!Clock()) return FromNs(RealNs(clock));
   return FromNs(NowNs() + (BaseOf(clock) == CLOCK_REALTIME ? the_clock->wall_lead_ns : 0));
 }
 
 int clock_gettime(clockid_t clock, struct timespec* now) {
   if (clock == CSNAKE_CLOCK_UNSUPPORTED) Refuse(CSNAKE_HAS_OLD_RUNTIME, NULL);
-  if (!Clock() || (clock != CSNAKE_CLOCK_SIMULATED && !IsFast(clock))) return ReadClock(clock, now);
-  *now = IsFast(clock) ? FastNow(clock) : (struct timespec){0, CSNAKE_CLOCK_SIMULATED};
+  if (!Clock() || (clock != CSNAKE_CLOCK_SIMULATED && !IsSimulated(clock))) return ReadClock(clock, now);
+  *now = IsSimulated(clock) ? SimulatedNow(clock) : (struct timespec){0, CSNAKE_CLOCK_SIMULATED};
   return 0;
 }
 

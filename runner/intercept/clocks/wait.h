@@ -1,11 +1,11 @@
-/* runner/intercept/clocks/simulated/wait.h — the simulated time of this process, and how a thread waits in it.
+/* runner/intercept/clocks/wait.h — the simulated time of this process, and how a thread waits in it.
  *
  *   WaitFor(length) => the C library's own call, with `limit` in place of its time => EndWait()
  *
  * `limit` is centuries away. When the deadline is due the keeper sends a signal, whose handler sets `limit` to 0. A call
  * that sleeps on after a signal, as on a condition variable, then times out by itself. Any other is made once more. */
-#ifndef CSNAKE_RUNTIME_CLOCKS_SIMULATED_WAIT_H_
-#define CSNAKE_RUNTIME_CLOCKS_SIMULATED_WAIT_H_
+#ifndef CSNAKE_RUNTIME_CLOCKS_WAIT_H_
+#define CSNAKE_RUNTIME_CLOCKS_WAIT_H_
 
 #include <errno.h>
 #include <signal.h>
@@ -29,6 +29,10 @@ int ProcessId(void);
 int Slot(void);
 /* CLOCK_MONOTONIC, with the processor time of this thread up to now. There must be a Clock(). */
 int64_t NowNs(void);
+/* How far the program's clocks are ahead of the real ones. */
+int64_t LeadNs(void);
+/* The program's time on a clock that is simulated. */
+struct timespec SimulatedNow(clockid_t clock);
 /* The thread has waited since it read the time last. */
 void NoteWaited(void);
 /* The time of CLOCK_MONOTONIC for a deadline on either clock; above 0. */
@@ -81,6 +85,14 @@ void Leave(void);
 
 /* timers.c: starts the thread for the timers that this process has from its parent, if that is still to be done. */
 void AdoptTimers(void);
+/* Remembers a new POSIX timer. Without room for that it deletes the timer, and fails as timer_create() does. */
+int NoteTimer(timer_t timer, clockid_t clock);
+
+/* sockets.c and transfers.c. These keep errno. */
+int IsSocket(int file);
+int IsTcp(int file);
+void NoteReceived(int file); /* Data was read from any kind of descriptor. */
+Wait WaitToWrite(int file, int flags);
 
 #pragma GCC visibility pop
 

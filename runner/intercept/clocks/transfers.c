@@ -1,4 +1,4 @@
-/* runner/intercept/clocks/simulated/transfers.c — calls that read from a descriptor or write to it, and so may wait.
+/* runner/intercept/clocks/transfers.c — calls that read from a descriptor or write to it, and so may wait.
  *
  * The kernel keeps the time-outs of a socket, so they outlast dup, accept and exec. Each wait asks it for them. */
 #include <fcntl.h>
@@ -9,7 +9,6 @@
 #include <sys/uio.h>
 #include <unistd.h>
 
-#include "sockets.h"
 #include "wait.h"
 
 static int Blocks(int file, int flags) {
@@ -43,9 +42,8 @@ static Wait WaitToRead(int file, int flags) {
 
 Wait WaitToWrite(int file, int flags) {
   const int error = errno;
-  const Wait wait = HasTimeouts() && Blocks(file, flags)
-                        ? WaitOnSocket(file, SO_SNDTIMEO, kPasses)
-                        : (Wait){.slot = -1};
+  const Wait wait =
+      HasTimeouts() && Blocks(file, flags) ? WaitOnSocket(file, SO_SNDTIMEO, kPasses) : (Wait){.slot = -1};
   errno = error;
   return wait;
 }
@@ -75,7 +73,9 @@ static ssize_t Received(int file, ssize_t bytes) {
 #define SEND(flags, call) TRANSFER(WaitToWrite(file, flags), call)
 
 /* TCP would hold such data back for 200 ms. For UDP the flag builds a datagram. */
-static int AtOnce(int file, int flags) { return flags & MSG_MORE && Clock() && IsTcp(file) ? flags & ~MSG_MORE : flags; }
+static int AtOnce(int file, int flags) {
+  return flags & MSG_MORE && Clock() && IsTcp(file) ? flags & ~MSG_MORE : flags;
+}
 
 ssize_t read(int file, void* data, size_t bytes) { return RECEIVE(0, NEXT(read)(file, data, bytes)); }
 ssize_t readv(int file, const struct iovec* parts, int count) { return RECEIVE(0, NEXT(readv)(file, parts, count)); }

@@ -1,4 +1,4 @@
-/* runner/intercept/clocks/simulated/wait.c — the beginning and the end of a wait (wait.h), and the keeper's signal. */
+/* runner/intercept/clocks/wait.c — the beginning and the end of a wait (wait.h), and the keeper's signal. */
 #include "wait.h"
 
 #include <linux/futex.h>
@@ -95,8 +95,7 @@ static Wait Begin(int64_t deadline_ns, Likely likely, const struct timespec* as_
 }
 
 static Wait Endless(const struct timespec* time, Likely likely) {
-  const int is_invalid = time && (time->tv_sec < 0 || time->tv_nsec < 0 || time->tv_nsec >= kNsPerSecond);
-  if (is_invalid || likely == kPasses || Slot() < 0) return (Wait){.limit = time, .slot = -1};
+  if ((time && !IsValid(time)) || likely == kPasses || Slot() < 0) return (Wait){.limit = time, .slot = -1};
   NowNs();
   return Begin(0, likely, time);
 }

@@ -1,4 +1,4 @@
-/* runner/intercept/clocks/simulated/timers.c — times that are kept for later: timerfd, POSIX timers and the alarm.
+/* runner/intercept/clocks/timers.c — times that are kept for later: timerfd, POSIX timers and the alarm.
  *
  * The kernel's timer stays disarmed. A thread of this library waits for the earliest deadline and then lets that timer
  * expire at once, so the program gets from the kernel whatever it has asked for. The alarm outlives exec, and a program
@@ -32,10 +32,10 @@ static const struct itimerspec kExpired = {{0, 0}, {0, 1}};
 static int holder; /* The process whose thread has the lock for everything below; 0: none. */
 static Timer timers[kTimersMax];
 static int used;
-static int owner;           /* The process to which the table belongs. */
-static int has_thread;      /* In that process. */
-static int64_t awaited_ns;  /* By that thread; 0: nothing. */
-static uint32_t changes;    /* A futex. */
+static int owner;          /* The process to which the table belongs. */
+static int has_thread;     /* In that process. */
+static int64_t awaited_ns; /* By that thread; 0: nothing. */
+static uint32_t changes;   /* A futex. */
 
 /* A signal handler may set a timer, so none runs meanwhile. A child does not wait for a thread of its parent. Returns
  * the mask for Unlock(). */
@@ -76,7 +76,8 @@ static void Expire(Timer* timer, uint64_t times) {
     timer->kind = kFree;
     return;
   }
-  const int is_unread = KERNEL(SYS_ppoll, (long)&(struct pollfd){file, POLLIN, 0}, 1, (long)&(struct timespec){0, 0}) > 0;
+  const int is_unread =
+      KERNEL(SYS_ppoll, (long)&(struct pollfd){file, POLLIN, 0}, 1, (long)&(struct timespec){0, 0}) > 0;
   timer->ticks = (is_unread ? timer->ticks : 0) + times;
   if (KERNEL(SYS_ioctl, file, (long)SET_TICKS, (long)&timer->ticks) != 0)
     NEXT(timerfd_settime)(file, TFD_TIMER_ABSTIME, &kExpired, NULL);
@@ -182,10 +183,6 @@ static int64_t FirstDeadline(const struct timespec* first, const Timer* timer) {
   return timer ? DeadlineNs(ClockOf(timer), *first) : NowNs() + ToNs(*first);
 }
 
-static int IsValid(const struct timespec* time) {
-  return time->tv_sec >= 0 && time->tv_nsec >= 0 && time->tv_nsec < kNsPerSecond;
-}
-
 static int IsSetting(const struct itimerspec* setting) {
   return setting && IsValid(&setting->it_value) && IsValid(&setting->it_interval);
 }
@@ -242,7 +239,10 @@ int timerfd_settime(int file, int flags, const struct itimerspec* setting, struc
 /* --- POSIX timers. Those that count processor time stay with the kernel. --- */
 
 int NoteTimer(timer_t timer, clockid_t clock) {
-  return !Clock() || !IsFast(clock) || Add(kPosix, (Argument){.pointer = timer});
+  if (!Clock() || !IsSimulated(clock) || Add(kPosix, (Argument){.pointer = timer})) return 0;
+  timer_delete(timer);
+  errno = EAGAIN;
+  return -1;
 }
 
 int timer_delete(timer_t timer) {
@@ -256,7 +256,8 @@ int timer_delete(timer_t timer) {
 }
 
 int timer_settime(timer_t timer, int flags, const struct itimerspec* setting, struct itimerspec* old) {
-  if (IsSetting(setting) && Exchange(kPosix, (Argument){.pointer = timer}, setting, flags & TIMER_ABSTIME, old)) return 0;
+  if (IsSetting(setting) && Exchange(kPosix, (Argument){.pointer = timer}, setting, flags & TIMER_ABSTIME, old))
+    return 0;
   return NEXT_TIMER(timer_settime)(timer, flags, setting, old);
 }
 
@@ -284,7 +285,8 @@ static struct timeval ToTimeval(struct timespec time) {
 }
 
 static struct timespec ToTimespec(struct timeval time) {
-  return (struct timespec){time.tv_sec, time.tv_usec >= 0 && time.tv_usec < kUsPerSecond ? time.tv_usec * kNsPerUs : -1};
+  return (struct timespec){time.tv_sec,
+                           time.tv_usec >= 0 && time.tv_usec < kUsPerSecond ? time.tv_usec * kNsPerUs : -1};
 }
 
 int getitimer(__itimer_which_t which, struct itimerval* setting) {

@@ -1,9 +1,9 @@
-/* runner/intercept/clocks/simulated/streams.c — stdio on a socket. The C library fills and empties an ordinary stream by calls
+/* runner/intercept/clocks/streams.c — stdio on a socket. The C library fills and empties an ordinary stream by calls
  * that cannot be replaced, so the socket's time-outs would stay real. This stream goes through transfers.c. */
 #include <stdio.h>
 #include <unistd.h>
 
-#include "sockets.h"
+#include "wait.h"
 
 static int FileOf(void* cookie) { return (int)(Argument){.pointer = cookie}.number; }
 
