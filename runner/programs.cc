@@ -7,6 +7,7 @@
 #include <filesystem>
 
 #include "config/placeholders.h"
+#include "model/records.h"
 
 namespace csnake::runner {
 namespace {
@@ -39,12 +40,8 @@ model::Result<std::string> FindProgram(const std::string& word, const std::strin
     return Fail(Code::kUnavailable, path + " is no executable file; chmod +x, or correct csnake.yml");
   }
   const std::string search = SearchPath(environment);
-  for (size_t begin = 0; begin <= search.size();) {
-    const size_t end = std::min(search.find(':', begin), search.size());
-    const fs::path path = fs::path(search.substr(begin, end - begin)) / word;
-    if (IsProgram(path)) return path.string();
-    begin = end + 1;
-  }
+  for (const std::string_view folder : model::Split(search, ':'))
+    if (const fs::path path = fs::path(folder) / word; IsProgram(path)) return path.string();
   return Fail(Code::kNotFound, word + " is not on the PATH; install it, or name a file: ./" + word);
 }
 

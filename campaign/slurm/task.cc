@@ -7,7 +7,6 @@
 #include <fstream>
 #include <future>
 #include <map>
-#include <memory>
 #include <thread>
 #include <utility>
 #include <vector>

@@ -1,7 +1,6 @@
 #include "campaign/slurm/work.h"
 
 #include <nlohmann/json.hpp>
-#include <optional>
 #include <stdexcept>
 #include <utility>
 

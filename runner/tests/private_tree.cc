@@ -1,6 +1,5 @@
 #include "runner/tests/private_tree.h"
 
-#include <algorithm>
 #include <filesystem>
 #include <set>
 

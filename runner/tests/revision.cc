@@ -33,8 +33,7 @@ Result<std::string> Git(const std::string& root, std::vector<std::string> argume
                         .directory = root,
                         .output = (*directories)->path() + "/git",
                         .timeout_ns = kTimeoutNs};
-  static const std::atomic<int> kNever = 0;
-  const auto exit = Execute(command, kNever);
+  const auto exit = Execute(command, std::atomic<int>());
   if (!exit) return std::unexpected(exit.error());
   if (exit->ending != model::Ending::kPassed) {
     const std::string said = TailOf(command.output, kComplaintMax);

@@ -1,7 +1,6 @@
 #include "soak/run/system.h"
 
 #include <algorithm>
-#include <iterator>
 
 #include "model/runs/process_name.h"
 #include "runner/process/process.h"

@@ -99,10 +99,7 @@ int Streams::Dial(Place place) {
   if (bind(*file, &one.from.any, one.from.size()) != 0) return errno;
   if (connect(*file, &one.to.any, one.to.size()) != 0 && errno != EINPROGRESS) return errno;
   if (TcpStateOf(*file) == TCP_CLOSE) {
-    int error = 0;
-    socklen_t bytes = sizeof error;
-    getsockopt(*file, SOL_SOCKET, SO_ERROR, &error, &bytes);
-    if (error == ECONNREFUSED) return error;
+    if (OptionOf(*file, SOL_SOCKET, SO_ERROR) == ECONNREFUSED) return ECONNREFUSED;
     one.far.is_broken = true;
   }
   loop_.Watch(*file, Loop::kStream, 2 * inode + 1, kChanges);

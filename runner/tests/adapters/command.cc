@@ -1,6 +1,5 @@
 // Commands: 0 means passed. Of `command` one entry of csnake.yml is one test; of `list` another command prints their
 // names.
-#include <algorithm>
 #include <filesystem>
 #include <regex>
 #include <span>
