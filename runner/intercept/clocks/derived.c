@@ -11,10 +11,14 @@
 
 #include "wait.h"
 
-int gettimeofday(struct timeval* now, void* zone) {
-  if (zone && NEXT(gettimeofday)(now, zone) != 0) return -1;
+static void SetToNow(struct timeval* now) {
   const struct timespec exact = SimulatedNow(CLOCK_REALTIME);
   if (now) *now = (struct timeval){exact.tv_sec, exact.tv_nsec / kNsPerUs};
+}
+
+int gettimeofday(struct timeval* now, void* zone) {
+  if (zone && NEXT(gettimeofday)(now, zone) != 0) return -1;
+  SetToNow(now);
   return 0;
 }
 

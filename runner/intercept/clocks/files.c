@@ -38,7 +38,7 @@ __typeof__(fstat64) fstat64 __attribute__((alias("fstat")));
 __typeof__(fstatat64) fstatat64 __attribute__((alias("fstatat")));
 
 /* Programs that were built for a C library before 2.33 call these. */
-#define OLD(name, call, ...)                                                  \
+#define OLD(name, call, ...)                                             \
   int name(int version __attribute__((unused)), __VA_ARGS__) { return call; } \
   __typeof__(name) name##64 __attribute__((alias(#name)))
 OLD(__xstat, stat(path, file), const char* path, struct stat* file);

@@ -21,7 +21,7 @@ static const int64_t kUnknownNs = -1;
 typedef struct Thread {
   int process; /* For which the rest holds; 0 before the first call. */
   int slot;
-  int64_t read_ns;      /* Real time of its last reading, or kUnknownNs. */
+  int64_t read_ns;  /* Real time of its last reading, or kUnknownNs. */
   int64_t estimated_ns; /* Since it asked the kernel last. */
 } Thread;
 
@@ -130,8 +130,7 @@ int64_t NowNs(void) {
   self.read_ns = real_ns;
   self.estimated_ns += step_ns;
   if (step_ns < kShortStepNs && self.estimated_ns < kEstimateMaxNs)
-    return csnake_charge(the_clock, slot,
-                         __atomic_load_n(&the_clock->slot[slot].charged_ns, __ATOMIC_RELAXED) + step_ns);
+    return csnake_charge(the_clock, slot, __atomic_load_n(&the_clock->slot[slot].charged_ns, __ATOMIC_RELAXED) + step_ns);
   self.estimated_ns = 0;
   return csnake_charge(the_clock, slot, RealNs(CLOCK_THREAD_CPUTIME_ID));
 }

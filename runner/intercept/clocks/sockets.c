@@ -171,8 +171,8 @@ static void CheckLocalPeer(int file, const Address* to, socklen_t bytes) {
     return;
   char text[sizeof Clock()->refusal_detail];
   const int is_abstract = to->local.sun_path[0] == '\0';
-  (void)snprintf(text, sizeof text, "the socket %.*s",
-                 (int)(bytes - offsetof(struct sockaddr_un, sun_path)) - is_abstract, to->local.sun_path + is_abstract);
+  (void)snprintf(text, sizeof text, "the socket %.*s", (int)(bytes - offsetof(struct sockaddr_un, sun_path)) - is_abstract,
+                 to->local.sun_path + is_abstract);
   Refuse(CSNAKE_TALKS_TO_OUTSIDE, text);
 }
 

@@ -32,10 +32,10 @@ static const struct itimerspec kExpired = {{0, 0}, {0, 1}};
 static int holder; /* The process whose thread has the lock for everything below; 0: none. */
 static Timer timers[kTimersMax];
 static int used;
-static int owner;          /* The process to which the table belongs. */
-static int has_thread;     /* In that process. */
-static int64_t awaited_ns; /* By that thread; 0: nothing. */
-static uint32_t changes;   /* A futex. */
+static int owner;           /* The process to which the table belongs. */
+static int has_thread;      /* In that process. */
+static int64_t awaited_ns;  /* By that thread; 0: nothing. */
+static uint32_t changes;    /* A futex. */
 
 /* A signal handler may set a timer, so none runs meanwhile. A child does not wait for a thread of its parent. Returns
  * the mask for Unlock(). */
@@ -76,8 +76,7 @@ static void Expire(Timer* timer, uint64_t times) {
     timer->kind = kFree;
     return;
   }
-  const int is_unread =
-      KERNEL(SYS_ppoll, (long)&(struct pollfd){file, POLLIN, 0}, 1, (long)&(struct timespec){0, 0}) > 0;
+  const int is_unread = KERNEL(SYS_ppoll, (long)&(struct pollfd){file, POLLIN, 0}, 1, (long)&(struct timespec){0, 0}) > 0;
   timer->ticks = (is_unread ? timer->ticks : 0) + times;
   if (KERNEL(SYS_ioctl, file, (long)SET_TICKS, (long)&timer->ticks) != 0)
     NEXT(timerfd_settime)(file, TFD_TIMER_ABSTIME, &kExpired, NULL);
@@ -256,8 +255,7 @@ int timer_delete(timer_t timer) {
 }
 
 int timer_settime(timer_t timer, int flags, const struct itimerspec* setting, struct itimerspec* old) {
-  if (IsSetting(setting) && Exchange(kPosix, (Argument){.pointer = timer}, setting, flags & TIMER_ABSTIME, old))
-    return 0;
+  if (IsSetting(setting) && Exchange(kPosix, (Argument){.pointer = timer}, setting, flags & TIMER_ABSTIME, old)) return 0;
   return NEXT_TIMER(timer_settime)(timer, flags, setting, old);
 }
 
@@ -285,8 +283,7 @@ static struct timeval ToTimeval(struct timespec time) {
 }
 
 static struct timespec ToTimespec(struct timeval time) {
-  return (struct timespec){time.tv_sec,
-                           time.tv_usec >= 0 && time.tv_usec < kUsPerSecond ? time.tv_usec * kNsPerUs : -1};
+  return (struct timespec){time.tv_sec, time.tv_usec >= 0 && time.tv_usec < kUsPerSecond ? time.tv_usec * kNsPerUs : -1};
 }
 
 int getitimer(__itimer_which_t which, struct itimerval* setting) {

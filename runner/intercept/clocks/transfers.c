@@ -42,8 +42,9 @@ static Wait WaitToRead(int file, int flags) {
 
 Wait WaitToWrite(int file, int flags) {
   const int error = errno;
-  const Wait wait =
-      HasTimeouts() && Blocks(file, flags) ? WaitOnSocket(file, SO_SNDTIMEO, kPasses) : (Wait){.slot = -1};
+  const Wait wait = HasTimeouts() && Blocks(file, flags)
+                        ? WaitOnSocket(file, SO_SNDTIMEO, kPasses)
+                        : (Wait){.slot = -1};
   errno = error;
   return wait;
 }
@@ -73,9 +74,7 @@ static ssize_t Received(int file, ssize_t bytes) {
 #define SEND(flags, call) TRANSFER(WaitToWrite(file, flags), call)
 
 /* TCP would hold such data back for 200 ms. For UDP the flag builds a datagram. */
-static int AtOnce(int file, int flags) {
-  return flags & MSG_MORE && Clock() && IsTcp(file) ? flags & ~MSG_MORE : flags;
-}
+static int AtOnce(int file, int flags) { return flags & MSG_MORE && Clock() && IsTcp(file) ? flags & ~MSG_MORE : flags; }
 
 ssize_t read(int file, void* data, size_t bytes) { return RECEIVE(0, NEXT(read)(file, data, bytes)); }
 ssize_t readv(int file, const struct iovec* parts, int count) { return RECEIVE(0, NEXT(readv)(file, parts, count)); }
