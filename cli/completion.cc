@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 
 #include <functional>
+#include <ranges>
 
 #include "cli/tree.h"
 
@@ -10,9 +11,7 @@ namespace csnake::cli {
 namespace {
 
 std::string Names(const std::vector<Node>& commands, const char* between) {
-  std::vector<std::string> names;
-  for (const Node& command : commands) names.push_back(command.name);
-  return fmt::format("{}", fmt::join(names, between));
+  return fmt::format("{}", fmt::join(commands | std::views::transform(&Node::name), between));
 }
 
 // For a word in single quotes.

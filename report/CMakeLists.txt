@@ -1,3 +1,4 @@
+find_package(Boost REQUIRED)  # Headers alone.
 find_package(nlohmann_json REQUIRED)
 find_package(pugixml REQUIRED)
 csnake_library(report SOURCES text/account.cc text/condition.cc formats/drawing.cc formats/formats.cc formats/graph.cc formats/html.cc text/fold.cc formats/json.cc formats/json_parts.cc formats/junit.cc formats/markdown.cc text/outage.cc formats/sarif.cc text/story.cc
@@ -5,7 +6,7 @@ csnake_library(report SOURCES text/account.cc text/condition.cc formats/drawing.
                               internal/article.cc internal/characters.cc internal/draw_course.cc internal/draw_levels.cc internal/draw_steps.cc internal/markup.cc
                               internal/markdown_text.cc internal/outage_phrase.cc internal/page_style.cc internal/phrase.cc
                               internal/vulnerability_phrase.cc
-               PUBLIC csnake::model csnake::disturb csnake::gate PRIVATE nlohmann_json::nlohmann_json fmt::fmt pugixml::pugixml)
+               PUBLIC csnake::model csnake::disturb csnake::gate PRIVATE Boost::headers nlohmann_json::nlohmann_json fmt::fmt pugixml::pugixml)
 target_compile_definitions(csnake_report PRIVATE CSNAKE_VERSION="${PROJECT_VERSION}")
 target_sources(csnake_report PRIVATE text/brief.cc text/evidence.cc text/judgement.cc text/load_figures.cc text/margins.cc text/matrix.cc text/production.cc text/survival.cc formats/survival_json.cc text/sustaining_loop.cc
                internal/activity_phrase.cc)

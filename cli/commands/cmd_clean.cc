@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
-#include <algorithm>
 
 #include "cli/command.h"
 #include "cli/terminal/sizes.h"
@@ -26,11 +25,9 @@ class CleanCommand final : public Command {
   int Run(const Globals& globals) override {
     const auto config = LoadConfig(globals);
     if (!config) return Report(config.error());
-    std::vector<store::Part> parts = store::PartsOf(config->root);
-    const auto kept =
-        std::ranges::stable_partition(parts, [&](const store::Part& part) { return all_ || part.made_again; });
-    const std::vector<store::Part> stays(kept.begin(), kept.end());
-    parts.erase(kept.begin(), kept.end());
+    std::vector<store::Part> parts, stays;
+    for (const store::Part& part : store::PartsOf(config->root))
+      (all_ || part.made_again ? parts : stays).push_back(part);
     if (!dry_)
       if (auto good = store::Delete(config->root, parts); !good) return Report(good.error());
     uint64_t bytes = 0;

@@ -7,10 +7,7 @@
 namespace csnake::cli {
 namespace {
 
-bool& Choice() {
-  static bool has_colours = false;
-  return has_colours;
-}
+bool g_has_colours = false;
 
 std::string_view FromEnvironment(const char* name) {
   const char* const value = std::getenv(name);
@@ -20,10 +17,10 @@ std::string_view FromEnvironment(const char* name) {
 }  // namespace
 
 void ChooseColours(std::string_view choice) {
-  Choice() = choice == "always" || (choice == "auto" && isatty(STDOUT_FILENO) != 0 &&
-                                    FromEnvironment("NO_COLOR").empty() && FromEnvironment("TERM") != "dumb");
+  g_has_colours = choice == "always" || (choice == "auto" && isatty(STDOUT_FILENO) != 0 &&
+                                         FromEnvironment("NO_COLOR").empty() && FromEnvironment("TERM") != "dumb");
 }
 
-bool HasColours() { return Choice(); }
+bool HasColours() { return g_has_colours; }
 
 }  // namespace csnake::cli

@@ -1,6 +1,4 @@
-find_package(Boost REQUIRED)  # Headers alone.
 find_package(Threads REQUIRED)
-find_package(nlohmann_json REQUIRED)
 
 # The page as npm built it; without it a sentence that says how to get it.
 file(GLOB built_page CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/web/dist/index.html)

@@ -10,6 +10,7 @@
 #include "model/runs/activity.h"
 #include "model/trials/cause.h"
 #include "report/formats/json.h"
+#include "report/formats/json_parts.h"
 #include "report/formats/verdict_json.h"
 #include "report/internal/characters.h"
 #include "report/internal/phrase.h"
@@ -31,8 +32,6 @@ constexpr std::array<Format, 8> kFormats = {{
 }};
 
 using Json = nlohmann::ordered_json;
-
-std::string Dump(const Json& json) { return json.dump(1, ' ', false, Json::error_handler_t::replace) + "\n"; }
 
 // Of a property, or of the message, of a workflow command.
 std::string Escape(std::string_view text, bool property) {
@@ -104,7 +103,7 @@ std::string ToFindingsJson(const Subject& subject) {
     json.update(VerdictJson(*subject.verdict));
     if (!subject.verdict->basis) json["complete"] = false;
   }
-  return json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
+  return JsonText(json) + "\n";
 }
 
 std::string ToCodeQuality(const Subject& subject) {
@@ -121,7 +120,7 @@ std::string ToCodeQuality(const Subject& subject) {
                                        : "minor"},
          {"location", {{"path", FromTop(subject, place.file)}, {"lines", {{"begin", place.line}}}}}});
   }
-  if (!subject.verdict) return Dump(issues);
+  if (!subject.verdict) return JsonText(issues, 1) + "\n";
   for (const std::string& gap : subject.verdict->gaps)
     issues.push_back(IssueOfBuild(subject, "csnake-inconclusive", "critical", "Inconclusive, not checked: " + gap));
   for (const StayedDown& one : subject.verdict->stayed_down)
@@ -131,7 +130,7 @@ std::string ToCodeQuality(const Subject& subject) {
   if (subject.verdict->basis)
     for (const std::string& note : NotesOf(*subject.verdict->basis))
       issues.push_back(IssueOfBuild(subject, "csnake-note", "info", note));
-  return Dump(issues);
+  return JsonText(issues, 1) + "\n";
 }
 
 std::string ToAnnotations(const Subject& subject) {

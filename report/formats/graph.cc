@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <numeric>
+#include <ranges>
 #include <set>
 
 #include "report/internal/characters.h"
@@ -16,10 +16,8 @@ namespace {
 
 std::vector<model::Fault> Nodes(const Subject& subject, std::span<const size_t> edges) {
   std::set<model::Fault> faults;
-  for (const size_t index : edges) {
-    faults.insert(subject.findings.edges[index].cause);
-    faults.insert(subject.findings.edges[index].effect);
-  }
+  for (const size_t index : edges)
+    faults.insert({subject.findings.edges[index].cause, subject.findings.edges[index].effect});
   return {faults.begin(), faults.end()};
 }
 
@@ -93,9 +91,7 @@ std::vector<size_t> EdgesOfFindings(const Subject& subject) {
 }
 
 std::vector<size_t> AllEdges(const Subject& subject) {
-  std::vector<size_t> edges(subject.findings.edges.size());
-  std::iota(edges.begin(), edges.end(), size_t{0});
-  return edges;
+  return std::views::iota(size_t{0}, subject.findings.edges.size()) | std::ranges::to<std::vector>();
 }
 
 std::string ToDot(const Subject& subject, std::span<const size_t> edges) {

@@ -35,17 +35,9 @@ Json TippingJson(const model::Tipping& tipping) {
           {"least_headroom", tipping.least_headroom}};
 }
 
-Json FaultsJson(const model::Catalogue& catalogue, const std::vector<model::Fault>& faults) {
-  Json json = Json::array();
-  for (const model::Fault& fault : faults) json.push_back(FaultJson(catalogue, fault));
-  return json;
-}
-
 Json EdgeJson(const model::Catalogue& catalogue, const model::Findings& findings, size_t index, size_t from,
               size_t to) {
   const model::Edge& edge = findings.edges[index];
-  std::vector<model::Fault> mediators;
-  for (const model::Mediator& mediator : edge.mediators) mediators.push_back(mediator.fault);
   return {{"from", from},
           {"to", to},
           {"type", model::ToName(edge.type)},
@@ -60,7 +52,7 @@ Json EdgeJson(const model::Catalogue& catalogue, const model::Findings& findings
           {"server", edge.dose.server.number > 0 ? Json(edge.dose.server.number) : Json()},
           {"dose", DoseJson(edge.dose)},
           {"shortest_dose", DoseJson(ShortestDose(findings, index))},
-          {"mediators", FaultsJson(catalogue, mediators)}};
+          {"mediators", FaultsJson(catalogue, ArrayOf(edge.mediators, &model::Mediator::fault))}};
 }
 
 Json CycleJson(const model::Catalogue& catalogue, const model::Findings& findings, const model::Cycle& cycle) {
@@ -69,10 +61,9 @@ Json CycleJson(const model::Catalogue& catalogue, const model::Findings& finding
   std::set<std::tuple<model::Fault, std::string>> experiments;
   for (size_t i = 0; i < cycle.edges.size(); ++i) {
     const model::Edge& edge = findings.edges[cycle.edges[i]];
-    const bool structural = model::IsStructural(edge.type);
     faults.push_back(FaultJson(catalogue, edge.cause));
     edges.push_back(EdgeJson(catalogue, findings, cycle.edges[i], i, (i + 1) % cycle.edges.size()));
-    if (structural) continue;
+    if (model::IsStructural(edge.type)) continue;
     ++(edge.cause.kind == model::Kind::kDelay ? delays : errors);
     experiments.insert({edge.cause, edge.workload});
   }
@@ -95,14 +86,13 @@ Json CycleJson(const model::Catalogue& catalogue, const model::Findings& finding
 
 std::string ToJson(const model::Catalogue& catalogue, const model::Findings& findings, const std::string& campaign,
                    const Overruns& overruns, const model::Cycle* only) {
-  const auto text_of = [](const Json& json) { return json.dump(-1, ' ', false, Json::error_handler_t::replace); };
   // As values all findings of a large campaign would take ten times the memory of their text.
-  std::string text = text_of({{"schema", 1},
-                              {"campaign", campaign},
-                              {"complete", findings.complete},
-                              {"survival", SurvivalJson(catalogue, findings.survival, overruns)},
-                              {"damage", DamageJson(catalogue, findings.damage)},
-                              {"clusters", Json::array()}});
+  std::string text = JsonText({{"schema", 1},
+                               {"campaign", campaign},
+                               {"complete", findings.complete},
+                               {"survival", SurvivalJson(catalogue, findings.survival, overruns)},
+                               {"damage", DamageJson(catalogue, findings.damage)},
+                               {"clusters", Json::array()}});
   const size_t empty = text.size() - std::string_view("]}").size();
   text.resize(empty);
   for (size_t rank = 0; rank < findings.clusters.size(); ++rank) {
@@ -128,7 +118,7 @@ std::string ToJson(const model::Catalogue& catalogue, const model::Findings& fin
       json["soak"] = SoakJson(catalogue, findings.confirmations[*cluster.confirmation]);
     else
       json.update(TestFields(catalogue, findings, cluster));
-    text += (text.size() > empty ? "," : "") + text_of(json);
+    text += (text.size() > empty ? "," : "") + JsonText(json);
   }
   return std::move(text) + "]}\n";
 }
@@ -146,7 +136,7 @@ std::string ToJson(const model::Catalogue& catalogue, const model::Site& site) {
                          {"forced_to", site.guard_forced_to}};
   if (!site.excluded.empty()) json["excluded"] = site.excluded;
   if (!site.basis.empty()) json["basis"] = site.basis;
-  return json.dump(-1, ' ', false, Json::error_handler_t::replace);
+  return JsonText(json);
 }
 
 }  // namespace csnake::report

@@ -26,48 +26,40 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-Json Milliseconds(int64_t ns) { return static_cast<double>(ns) / 1e6; }
-
 Json WithHealth(const std::optional<model::HealthChange>& health, Json json) {
   if (health) json["health"] = {{"before", health->before}, {"after", health->after}, {"back", health->back}};
   return json;
 }
 
 Json FunctionsJson(const model::Catalogue& catalogue, const std::vector<model::FunctionId>& functions) {
-  Json json = Json::array();
-  for (const model::FunctionId id : functions) {
+  return ArrayOf(functions, [&](model::FunctionId id) {
     const model::Function* function = catalogue.Find(id);
-    json.push_back(function ? Json{{"function", function->name}, {"file", function->file}, {"line", function->line}}
-                            : Json{{"function", model::ToHex(id.value)}});
-  }
-  return json;
+    return function ? Json{{"function", function->name}, {"file", function->file}, {"line", function->line}}
+                    : Json{{"function", model::ToHex(id.value)}};
+  });
 }
 
 double Rounded(double rate) { return std::round(rate * 1000) / 1000; }
 
 Json RatesJson(const model::Catalogue& catalogue, const std::vector<model::Rate>& rates) {
-  Json json = Json::array();
-  for (const model::Rate& rate : rates) {
+  return ArrayOf(rates, [&](const model::Rate& rate) {
     Json one = FaultJson(catalogue, rate.fault);
     one["before"] = Rounded(rate.usual);
     one["after"] = Rounded(rate.per_second);
     if (rate.fault.kind == model::Kind::kDelay) one["more_time"] = Rounded(rate.more_time);
     one["callers"] = FunctionsJson(catalogue, rate.callers);
-    json.push_back(std::move(one));
-  }
-  return json;
+    return one;
+  });
 }
 
 Json PreventionsJson(const model::Catalogue& catalogue, const std::vector<model::Prevention>& preventions) {
-  Json json = Json::array();
-  for (const model::Prevention& prevention : preventions) {
+  return ArrayOf(preventions, [&](const model::Prevention& prevention) {
     Json one = FaultJson(catalogue, prevention.fault);
     one["with"] = fmt::format("{}/{}", prevention.with, prevention.with_of);
     one["keeps_firing"] = prevention.keeps_firing;
     if (prevention.jointly) one["jointly"] = true;
-    json.push_back(std::move(one));
-  }
-  return json;
+    return one;
+  });
 }
 
 Json ConditionJson(const model::Catalogue& catalogue, const model::Condition& condition) {
@@ -79,11 +71,15 @@ Json ConditionJson(const model::Catalogue& catalogue, const model::Condition& co
   return json;
 }
 
+Json ConditionFields(const model::Catalogue& catalogue, const model::Condition& condition) {
+  return condition.IsNone() ? Json::object() : Json{{"condition", ConditionJson(catalogue, condition)}};
+}
+
 Json VulnerabilityJson(const model::Vulnerability& found) {
   Json points = Json::array();
   for (const model::TriedPoint& point : found.points)
     points.push_back({{"level", point.level},
-                      {"ms", Milliseconds(point.length_ns)},
+                      {"ms", InMilliseconds(point.length_ns)},
                       {"recovered", point.recovered},
                       {"stayed", point.stayed}});
   return {{"knob", std::array{"rate", "cost", "scale"}.at(static_cast<size_t>(found.knob))},
@@ -145,11 +141,9 @@ Json VulnerabilityFields(const model::Catalogue& catalogue, const model::Confirm
 }
 
 Json LogJson(const std::vector<model::LogLine>& lines) {
-  Json log = Json::array();
-  for (const model::LogLine& line : lines)
-    log.push_back(
-        {{"text", CleanText(line.text)}, {"before", Rounded(line.usual)}, {"after", Rounded(line.per_second)}});
-  return log;
+  return ArrayOf(lines, [](const model::LogLine& line) -> Json {
+    return {{"text", CleanText(line.text)}, {"before", Rounded(line.usual)}, {"after", Rounded(line.per_second)}};
+  });
 }
 
 Json BorneJson(const model::Borne& borne) {
@@ -161,6 +155,10 @@ Json BorneJson(const model::Borne& borne) {
 }
 
 }  // namespace
+
+std::string JsonText(const Json& json, int indent) {
+  return json.dump(indent, ' ', false, Json::error_handler_t::replace);
+}
 
 Json SiteJson(const model::Catalogue& catalogue, const model::Site& site) {
   const model::Function* function = catalogue.Find(site.function);
@@ -188,6 +186,10 @@ Json FaultJson(const model::Catalogue& catalogue, const model::Fault& fault) {
   return json;
 }
 
+Json FaultsJson(const model::Catalogue& catalogue, std::span<const model::Fault> faults) {
+  return ArrayOf(faults, [&](const model::Fault& fault) { return FaultJson(catalogue, fault); });
+}
+
 Json SettingsJson(const model::SoakSetup& setup) {
   std::map<std::string, std::string> settings = setup.settings;
   if (const auto& held = setup.held) {
@@ -204,7 +206,7 @@ Json SettingsJson(const model::SoakSetup& setup) {
 }
 
 Json TriggerJson(const model::Trigger& trigger) {
-  Json json = {{"ms", Milliseconds(trigger.length_ns)}};
+  Json json = {{"ms", InMilliseconds(trigger.length_ns)}};
   if (trigger.fault) {
     json["site"] = model::ToHex(trigger.fault->site.value);
     json["kind"] = model::ToName(trigger.fault->kind);
@@ -220,26 +222,19 @@ Json TriggerJson(const model::Trigger& trigger) {
 Json TimelineJson(const model::Course& course) {
   Json rates = Json::array();
   for (const model::RateLine& rate : course.rates) {
-    Json values = Json::array();
-    for (const double value : rate.per_second) values.push_back(std::round(value * 10) / 10);
-    rates.push_back({{"site", rate.fault ? Json(model::ToHex(rate.fault->site.value)) : Json(nullptr)},
-                     {"usual", {rate.usual_low, rate.usual_high}},
-                     {"per_second", std::move(values)}});
+    rates.push_back(
+        {{"site", rate.fault ? Json(model::ToHex(rate.fault->site.value)) : Json(nullptr)},
+         {"usual", {rate.usual_low, rate.usual_high}},
+         {"per_second", ArrayOf(rate.per_second, [](double value) { return std::round(value * 10) / 10; })}});
     if (rate.fault && model::HasOutcomes(rate.fault->kind)) rates.back()["value"] = rate.fault->value != 0;
   }
-  return {{"window_ms", Milliseconds(course.window_ns)},
+  return {{"window_ms", InMilliseconds(course.window_ns)},
           {"trigger", {course.trigger_begin, course.trigger_end}},
           {"rates", std::move(rates)}};
 }
 
-Json ConditionFields(const model::Catalogue& catalogue, const model::Condition& condition) {
-  Json json = Json::object();
-  if (!condition.IsNone()) json["condition"] = ConditionJson(catalogue, condition);
-  return json;
-}
-
 Json TestFields(const model::Catalogue& catalogue, const model::Findings& findings, const model::Cluster& cluster) {
-  Json survived = Json::array(), stayed = Json::array(), unreached = Json::array();
+  Json survived = Json::array(), stayed = Json::array();
   const auto add = [&](const model::SoakSetup& setup, const model::Trigger& trigger, Json& list) -> Json& {
     list.push_back({{"name", setup.name}, {"settings", SettingsJson(setup)}, {"trigger", TriggerJson(trigger)}});
     list.back().update(ConditionFields(catalogue, setup.condition));
@@ -249,32 +244,28 @@ Json TestFields(const model::Catalogue& catalogue, const model::Findings& findin
     add(trial.setup, trial.trigger, survived)["errors_occurred"] = trial.errors_occurred;
   for (const model::Stayed& trial : cluster.stayed)
     add(trial.setup, trial.trigger, stayed)["finding"] = trial.finding.empty() ? Json() : Json(trial.finding);
-  for (const model::Fault& fault : cluster.unreached) unreached.push_back(FaultJson(catalogue, fault));
   return {{"tested", IsTested(findings, cluster)},
           {"survived", std::move(survived)},
           {"stayed", std::move(stayed)},
-          {"unreached", std::move(unreached)}};
+          {"unreached", FaultsJson(catalogue, cluster.unreached)}};
 }
 
 Json SoakJson(const model::Catalogue& catalogue, const model::Confirmation& outage) {
-  Json persists = Json::array(), others = Json::array();
-  for (const model::Fault& fault : outage.persists) persists.push_back(model::ToHex(fault.site.value));
-  for (const model::Trigger& trigger : outage.others) others.push_back(TriggerJson(trigger));
   Json json = {{"name", outage.setup.name},
                {"settings", SettingsJson(outage.setup)},
                {"trigger", TriggerJson(outage.trigger)},
-               {"recovered_ms", Milliseconds(outage.recovered_ns)},
-               {"stayed_ms", Milliseconds(outage.trigger.length_ns)},
+               {"recovered_ms", InMilliseconds(outage.recovered_ns)},
+               {"stayed_ms", InMilliseconds(outage.trigger.length_ns)},
                {"rough", outage.rough},
-               {"watched_ms", Milliseconds(outage.watched_ns)},
+               {"watched_ms", InMilliseconds(outage.watched_ns)},
                {"metastable", outage.is_metastable},
                {"clock", model::ToName(outage.clock)},
                {"with", fmt::format("{}/{}", outage.with, outage.with_of)},
-               {"with_ms", Milliseconds(outage.repeated_ns)},
+               {"with_ms", InMilliseconds(outage.repeated_ns)},
                {"with_shortest", fmt::format("{}/{}", outage.shortest, outage.shortest_of)},
                {"without", fmt::format("{}/{}", outage.without, outage.without_of)},
-               {"persists", std::move(persists)},
-               {"other_triggers", std::move(others)},
+               {"persists", ArrayOf(outage.persists, SiteHex)},
+               {"other_triggers", ArrayOf(outage.others, TriggerJson)},
                {"timeline", TimelineJson(outage.course)},
                {"log", LogJson(outage.log)},
                {"explanation", model::ToName(outage.explanation)},
@@ -287,7 +278,7 @@ Json SoakJson(const model::Catalogue& catalogue, const model::Confirmation& outa
   json.update(VulnerabilityFields(catalogue, outage));
   if (const auto& amplifier = outage.amplifier) {
     json["amplifier"] = FaultJson(catalogue, amplifier->fault);
-    json["amplifier"]["forced_ms"] = Milliseconds(amplifier->forced_ns);
+    json["amplifier"]["forced_ms"] = InMilliseconds(amplifier->forced_ns);
     json["amplifier"]["extra_iterations"] = amplifier->work.iterations;
   }
   return WithHealth(outage.health, std::move(json));
@@ -308,29 +299,24 @@ Json DamageJson(const model::Catalogue& catalogue, std::span<const model::Damage
 }
 
 Json TrialDetailsJson(const model::Catalogue& catalogue, const model::Trial& trial) {
-  const auto faults = [&](const std::vector<model::Fault>& all) {
-    Json json = Json::array();
-    for (const model::Fault& fault : all) json.push_back(FaultJson(catalogue, fault));
-    return json;
-  };
   Json json = {{"id", IdOf(trial)},
                {"role", model::ToName(trial.role)},
-               {"knocked_out", faults(trial.knocked_out)},
+               {"knocked_out", FaultsJson(catalogue, trial.knocked_out)},
                {"settled", trial.settled},
                {"slow", trial.is_slow},
                {"suspicion", model::HasSuspicion(trial)},
                {"void", trial.is_void},
-               {"failures", faults(trial.failures)},
+               {"failures", FaultsJson(catalogue, trial.failures)},
                {"note", trial.note},
                {"output", trial.output},
                {"clock", model::ToName(trial.clock)},
-               {"simulated_ms", Milliseconds(trial.simulated_ns)},
-               {"real_ms", Milliseconds(trial.real_ns)}};
+               {"simulated_ms", InMilliseconds(trial.simulated_ns)},
+               {"real_ms", InMilliseconds(trial.real_ns)}};
   json.update(ConditionFields(catalogue, trial.setup.condition));
   if (trial.verified.failed) json["verify_failed"] = true;
   if (!trial.verified.note.empty()) json["verify_note"] = trial.verified.note;
-  if (trial.unavailable_ns) json["unavailable_ms"] = Milliseconds(*trial.unavailable_ns);
-  if (trial.back_ns) json["back_ms"] = Milliseconds(*trial.back_ns);
+  if (trial.unavailable_ns) json["unavailable_ms"] = InMilliseconds(*trial.unavailable_ns);
+  if (trial.back_ns) json["back_ms"] = InMilliseconds(*trial.back_ns);
   if (!trial.struck.empty()) json["struck"] = trial.struck;
   if (trial.effect) json["effect"] = *trial.effect;
   if (trial.borne && trial.role == model::TrialRole::kCapacity) json["borne"] = BorneJson(*trial.borne);

@@ -3,7 +3,9 @@
 #pragma once
 
 #include <nlohmann/json.hpp>
+#include <ranges>
 #include <span>
+#include <vector>
 
 #include "model/code/site.h"
 #include "model/findings/cycle.h"
@@ -11,19 +13,29 @@
 
 namespace csnake::report {
 
+// What `json_of` makes of each item. Both kinds of nlohmann's JSON take it as an array.
+auto ArrayOf(const auto& items, const auto& json_of) {
+  return items | std::views::transform(json_of) | std::ranges::to<std::vector>();
+}
+
+// Bytes that are no UTF-8 are replaced. `indent`: -1 gives one line.
+std::string JsonText(const nlohmann::ordered_json& json, int indent = -1);
+
+inline double InMilliseconds(int64_t ns) { return static_cast<double>(ns) / 1e6; }
+inline std::string SiteHex(const model::Fault& fault) { return model::ToHex(fault.site.value); }
+
 // `site` and `kind`, then where and what it is.
 nlohmann::ordered_json SiteJson(const model::Catalogue& catalogue, const model::Site& site);
 // The same of its site, with the outcome of a negation or detector; `site` and `kind` alone when
 // the catalogue has no such site.
 nlohmann::ordered_json FaultJson(const model::Catalogue& catalogue, const model::Fault& fault);
+nlohmann::ordered_json FaultsJson(const model::Catalogue& catalogue, std::span<const model::Fault> faults);
 
-// `ms`; `site` and `kind`, or `event`; `process` where several reach it.
 // The `vary` settings of a soak, or what tells one held test from another.
 nlohmann::ordered_json SettingsJson(const model::SoakSetup& setup);
+// `ms`; `site` and `kind`, or `event`; `process` where several reach it.
 nlohmann::ordered_json TriggerJson(const model::Trigger& trigger);
 nlohmann::ordered_json TimelineJson(const model::Course& course);
-// `condition`, only where the setup has one.
-nlohmann::ordered_json ConditionFields(const model::Catalogue& catalogue, const model::Condition& condition);
 // `tested`, `survived` and `unreached`, of a finding without an outage.
 nlohmann::ordered_json TestFields(const model::Catalogue& catalogue, const model::Findings& findings,
                                   const model::Cluster& cluster);

@@ -1,5 +1,3 @@
-#include <algorithm>
-#include <iterator>
 #include <nlohmann/json.hpp>
 #include <optional>
 
@@ -19,9 +17,7 @@ using model::Tolerance;
 
 constexpr int64_t kSecondNs = 1'000'000'000;
 
-Json Milliseconds(std::optional<int64_t> time_ns) {
-  return time_ns ? Json(static_cast<double>(*time_ns) / 1e6) : Json();
-}
+Json Milliseconds(std::optional<int64_t> time_ns) { return time_ns ? Json(InMilliseconds(*time_ns)) : Json(); }
 
 Json AftermathJson(const model::Aftermath& one, const char* key) {
   return {{"trigger", TriggerJson(one.trigger)}, {key, Milliseconds(one.lasted_ns)}};
@@ -74,17 +70,13 @@ Json ServerJson(const ServerSurvival& server) {
   return json;
 }
 
-Json ScalesJson(const Survival& survival) {
-  Json all = Json::array();
-  for (const model::ScaleSurvival& scale : survival.scales) {
-    Json json = {{"name", scale.name}, {"today", scale.today}};
-    json.update(ToleranceJson(scale.tolerance));
-    if (scale.survived > 0) json["survived"]["value"] = scale.survived;
-    if (scale.failed > 0) json["failed"]["value"] = scale.failed;
-    json["overloaded"] = scale.overloaded > 0 ? Json(scale.overloaded) : Json();
-    all.push_back(std::move(json));
-  }
-  return all;
+Json ScaleJson(const model::ScaleSurvival& scale) {
+  Json json = {{"name", scale.name}, {"today", scale.today}};
+  json.update(ToleranceJson(scale.tolerance));
+  if (scale.survived > 0) json["survived"]["value"] = scale.survived;
+  if (scale.failed > 0) json["failed"]["value"] = scale.failed;
+  json["overloaded"] = scale.overloaded > 0 ? Json(scale.overloaded) : Json();
+  return json;
 }
 
 Json TableJson(const SurvivalTable& table) {
@@ -107,26 +99,22 @@ Json CellJson(const std::optional<Matrix::Cell>& cell) {
 
 Json MatrixJson(const Matrix& matrix) {
   Json rows = Json::array();
-  for (const Matrix::Row& row : matrix.rows) {
-    Json cells = Json::array();
-    std::ranges::transform(row.cells, std::back_inserter(cells), CellJson);
-    rows.push_back({{"fault", row.fault}, {"cells", std::move(cells)}});
-  }
+  for (const Matrix::Row& row : matrix.rows)
+    rows.push_back({{"fault", row.fault}, {"cells", ArrayOf(row.cells, CellJson)}});
   return {{"victims", matrix.victims}, {"rows", std::move(rows)}};
 }
 
 Json OneJson(const model::Catalogue& catalogue, const Survival& survival, const Overruns& overruns) {
-  Json servers = Json::array(), slow = Json::array(), events = Json::array();
+  Json slow = Json::array(), events = Json::array();
   for (const model::EventSurvival& event : survival.by_event) {
     events.push_back({{"name", event.name}});
     events.back().update(ToleranceJson(event.tolerance));
   }
-  std::ranges::transform(survival.servers, std::back_inserter(servers), ServerJson);
   for (const model::Aftermath& one : survival.slow) slow.push_back(AftermathJson(one, "recovery_ms"));
   const auto known = [](const std::optional<size_t>& left) { return left ? Json(*left) : Json(); };
   return {{"name", survival.setup.name},
           {"settings", survival.setup.settings},
-          {"servers", std::move(servers)},
+          {"servers", ArrayOf(survival.servers, ServerJson)},
           {"events", std::move(events)},
           {"stall", ToleranceJson(survival.stall)},
           {"capacity", survival.capacity == 0 ? Json()
@@ -134,7 +122,7 @@ Json OneJson(const model::Catalogue& catalogue, const Survival& survival, const 
                                                      {"rate_today", survival.rate},
                                                      {"bound", model::ToName(survival.bound)},
                                                      {"final", survival.is_capacity_final}}},
-          {"scales", ScalesJson(survival)},
+          {"scales", ArrayOf(survival.scales, ScaleJson)},
           {"slow_recoveries", std::move(slow)},
           {"not_tried", UntriedJson(survival.untried)},
           {"trials",
@@ -158,9 +146,7 @@ Json UntriedJson(std::span<const model::Untried> all) {
 }
 
 Json SurvivalJson(const model::Catalogue& catalogue, std::span<const Survival> all, const Overruns& overruns) {
-  Json json = Json::array();
-  for (const Survival& survival : all) json.push_back(OneJson(catalogue, survival, overruns));
-  return json;
+  return ArrayOf(all, [&](const Survival& survival) { return OneJson(catalogue, survival, overruns); });
 }
 
 }  // namespace csnake::report

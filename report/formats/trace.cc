@@ -7,6 +7,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "report/formats/json_parts.h"
 #include "report/text/condition.h"
 #include "report/text/outage.h"
 #include "report/text/story.h"
@@ -26,40 +27,24 @@ class Trace {
   void AddTrack(int thread, const std::string& name) { AddName("thread_name", thread, name); }
   void AddSlice(int thread, const std::string& name, int64_t begin_ns, int64_t length_ns,
                 Json arguments = Json::object()) {
-    events_.push_back({{"ph", "X"},
-                       {"name", name},
-                       {"cat", "csnake"},
-                       {"pid", kProcess},
-                       {"tid", thread},
-                       {"ts", Microseconds(begin_ns)},
-                       {"dur", Microseconds(std::max<int64_t>(length_ns, 1000))},
-                       {"args", std::move(arguments)}});
+    AddEvent("X", name, "csnake", thread,
+             {{"ts", Microseconds(begin_ns)},
+              {"dur", Microseconds(std::max<int64_t>(length_ns, 1000))},
+              {"args", std::move(arguments)}});
   }
   void AddCount(const std::string& name, int64_t at_ns, double per_second) {
-    events_.push_back({{"ph", "C"},
-                       {"name", name},
-                       {"cat", "csnake"},
-                       {"pid", kProcess},
-                       {"tid", 0},
-                       {"ts", Microseconds(at_ns)},
-                       {"args", {{"per second", per_second}}}});
+    AddEvent("C", name, "csnake", 0, {{"ts", Microseconds(at_ns)}, {"args", {{"per second", per_second}}}});
   }
-  std::string ToText() const {
-    return Json{{"displayTimeUnit", "ms"}, {"traceEvents", events_}}.dump(-1, ' ', false,
-                                                                          Json::error_handler_t::replace) +
-           "\n";
-  }
+  std::string ToText() const { return JsonText({{"displayTimeUnit", "ms"}, {"traceEvents", events_}}) + "\n"; }
 
  private:
   static constexpr int kProcess = 1;
   void AddName(const char* what, int thread, const std::string& name) {
-    events_.push_back({{"ph", "M"},
-                       {"name", what},
-                       {"cat", "__metadata"},
-                       {"pid", kProcess},
-                       {"tid", thread},
-                       {"ts", 0},
-                       {"args", {{"name", name}}}});
+    AddEvent("M", what, "__metadata", thread, {{"ts", 0}, {"args", {{"name", name}}}});
+  }
+  void AddEvent(const char* phase, const std::string& name, const char* category, int thread, const Json& rest) {
+    events_.push_back({{"ph", phase}, {"name", name}, {"cat", category}, {"pid", kProcess}, {"tid", thread}});
+    events_.back().update(rest);
   }
   Json events_ = Json::array();
 };

@@ -1,6 +1,7 @@
 #include "report/internal/markdown_text.h"
 
 #include <algorithm>
+#include <boost/algorithm/string/trim.hpp>
 #include <cctype>
 
 #include "report/text/log_text.h"
@@ -34,12 +35,7 @@ std::string Escaped(std::string_view text, bool begins_line) {
 }
 
 // Blanks in front would make a block of code.
-std::string Trimmed(std::string_view text) {
-  std::string line = OneLine(text);
-  line.erase(0, line.find_first_not_of(' '));
-  line.erase(line.find_last_not_of(' ') + 1);
-  return line;
-}
+std::string Trimmed(std::string_view text) { return boost::trim_copy_if(OneLine(text), boost::is_any_of(" ")); }
 
 }  // namespace
 

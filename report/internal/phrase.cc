@@ -80,11 +80,9 @@ std::string Does(const model::Fault& fault, const model::Site* site) {
 
 std::string Words(std::string_view text) {
   std::string line = CleanText(text);
-  for (char& c : line)
-    if (c == '`')
-      c = '\'';
-    else if (c == '\n' || c == '\t')
-      c = ' ';
+  std::ranges::replace(line, '`', '\'');
+  std::ranges::replace(line, '\n', ' ');
+  std::ranges::replace(line, '\t', ' ');
   return line;
 }
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
 #include <span>
 
@@ -189,9 +190,7 @@ Holders HoldersAmongListed(const Matcher& matcher, const model::Findings& findin
 // A finding of one of the loops stands for all cycles of it, also for those that it does not list.
 Result<Holders> HoldersOf(const Matcher& matcher, const model::Catalogue& catalogue, const model::Findings& findings,
                           const Entry& entry, const Questions& ask) {
-  Faults faults;
-  for (const Faults& hop : matcher.FaultsOf(entry)) faults.insert(hop.begin(), hop.end());
-  const auto among = ask.cycles_among(faults);
+  const auto among = ask.cycles_among(matcher.FaultsOf(entry) | std::views::join | std::ranges::to<Faults>());
   if (!among) return std::unexpected(among.error());
   const Matcher there(catalogue, *among);
   Holders holders;
@@ -219,9 +218,7 @@ Result<std::string> WhyApart(const Matcher& matcher, const model::Catalogue& cat
                        report::Explain(model::ReasonOf(first)));
   }
   if (!ask.cycles_among) return "";
-  Faults faults;
-  for (const Faults& hop : matcher.FaultsOf(entry)) faults.insert(hop.begin(), hop.end());
-  const auto among = ask.cycles_among(faults);
+  const auto among = ask.cycles_among(matcher.FaultsOf(entry) | std::views::join | std::ranges::to<Faults>());
   if (!among) return std::unexpected(among.error());
   const Matcher there(catalogue, *among);
   for (const model::Cycle& cycle : among->cycles)
@@ -319,8 +316,7 @@ Result<Score> ScoreAgainst(const std::string& truth_file, const std::string& roo
     const model::Cycle& first = findings.cycles[cluster.cycles.front()];
     score.well_told += std::ranges::any_of(*truth, [&](const Entry& entry) { return matcher.Tells(first, entry); });
     if (is_true[c] || (cluster.confirmation && score.outages[*cluster.confirmation].real)) continue;
-    std::vector<std::string> held;
-    for (const Entry* entry : decoys[c]) held.push_back(entry->id);
+    const auto held = decoys[c] | std::views::transform(&Entry::id);
     score.false_clusters.push_back(
         {cluster.id, first.fingerprint,
          held.empty() ? "no real cycle is in it" : fmt::format("holds the decoy {}", fmt::join(held, ", ")),

@@ -224,7 +224,7 @@ std::string ToJson(const Score& score, const Effort& effort) {
               {"outages_leading_with_limit", CountOutages(score, &ScoredOutage::leads_with_limit)},
               {"outages_of_decoy_alone", CountOutages(score, &ScoredOutage::decoy_alone)},
               {"knock_outs", ExplanationTrials(score.outages)},
-              {"knock_outs_median", median ? Json(*median) : Json()},
+              {"knock_outs_median", OrNull(median)},
               {"outage_list", OutagesJson(score, Which::kConfirmed)},
               {"confirmed_or_conditional", CountEntries(score, Role::kPlanted, &ScoredEntry::HasOutage)},
               {"loops_named", CountEntries(score, Role::kPlanted, &ScoredEntry::loop_named)},

@@ -7,6 +7,7 @@
 #include <cctype>
 #include <cstddef>
 #include <optional>
+#include <ranges>
 #include <span>
 #include <string_view>
 
@@ -59,10 +60,6 @@ std::vector<model::Rate> RatesOfCourse(const Confirmation& outage, bool errors) 
   return rates;
 }
 
-std::string TriggerOf(const Catalogue& catalogue, const Confirmation& outage, bool with_length) {
-  return TriggerPhrase(catalogue, outage.trigger, with_length);
-}
-
 // A timed wait mostly lies in transport code that many share, so the finding leads with the caller that reacts to it.
 std::string Lead(const Catalogue& catalogue, const Confirmation& outage, const model::Fault& cause) {
   const model::Site* site = catalogue.Find(cause.site);
@@ -79,7 +76,7 @@ std::string PartIn(const std::string& name, const Confirmation& outage) {
 
 std::string Title(const Catalogue& catalogue, const Confirmation& outage, bool lasting) {
   const std::optional<model::Fault> cause = model::CauseOf(outage);
-  if (!cause) return "The system does not recover from " + TriggerOf(catalogue, outage, !lasting);
+  if (!cause) return "The system does not recover from " + TriggerPhrase(catalogue, outage.trigger, !lasting);
   const Condition condition = ConditionOf(catalogue, *cause);
   const std::string name = lasting ? fmt::format("{} in {}", condition.noun, condition.function) : condition.Name();
   return fmt::format("{} {} {}: {}{}", Lead(catalogue, outage, *cause), name, PartIn("the outage", outage),
@@ -94,7 +91,7 @@ std::string Headline(const Catalogue& catalogue, const Confirmation& outage) {
                                : outage.IsNote()       ? "Note on a very slow device: "
                                                        : "") +
                               (when.empty() ? PremiseOf(catalogue, outage) : "When " + when);
-  if (!cause) return premise + ", the system does not recover from " + TriggerOf(catalogue, outage, true);
+  if (!cause) return premise + ", the system does not recover from " + TriggerPhrase(catalogue, outage.trigger, true);
   return fmt::format("{}, the {} {}", premise, ConditionOf(catalogue, *cause).Name(), PartIn("an outage", outage));
 }
 
@@ -105,22 +102,19 @@ std::string WithLength(const Confirmation& outage, int64_t length_ns) {
 
 std::string Symptom(const Catalogue& catalogue, const Confirmation& outage) {
   const std::string after =
-      "After " + TriggerOf(catalogue, outage, true) +
+      "After " + TriggerPhrase(catalogue, outage.trigger, true) +
       (outage.with < outage.with_of ? fmt::format(", in {} of {} instances{}", outage.with, outage.with_of,
                                                   WithLength(outage, outage.repeated_ns))
                                     : "");
-  for (const model::Rate& rate : outage.failures)
-    if (model::ActivityOf(rate.fault.site) == model::Activity::kSignal && outage.health)
-      return fmt::format("{}, {}, with goodput at {} ({} before).", after, ActivityRate(catalogue, rate),
-                         FormatRate(outage.health->after), FormatRate(outage.health->before));
-  if (HasUnsteadyGoodput(outage))
-    return fmt::format("{}, goodput keeps collapsing and catching up, with a mean of {} ({} before).", after,
-                       FormatRate(outage.health->after), FormatRate(outage.health->before));
-  if (outage.health)
-    return outage.health->back ? fmt::format("{}, failures keep occurring, though goodput is {} ({} before).", after,
-                                             FormatRate(outage.health->after), FormatRate(outage.health->before))
-                               : fmt::format("{}, goodput stays at {} ({} before).", after,
-                                             FormatRate(outage.health->after), FormatRate(outage.health->before));
+  if (const auto& health = outage.health) {
+    const std::string figures = fmt::format("{} ({} before).", FormatRate(health->after), FormatRate(health->before));
+    for (const model::Rate& rate : outage.failures)
+      if (model::ActivityOf(rate.fault.site) == model::Activity::kSignal)
+        return fmt::format("{}, {}, with goodput at {}", after, ActivityRate(catalogue, rate), figures);
+    if (HasUnsteadyGoodput(outage))
+      return after + ", goodput keeps collapsing and catching up, with a mean of " + figures;
+    return after + (health->back ? ", failures keep occurring, though goodput is " : ", goodput stays at ") + figures;
+  }
   if (model::IsHeldTest(outage.setup)) return after + ", the recovery fails and starts over, again and again.";
   if (!outage.persists.empty()) return after + ", failures keep occurring; the soak reports no goodput.";
   const auto health = std::ranges::find_if(outage.course.rates, [](const auto& line) { return !line.fault; });
@@ -171,9 +165,8 @@ std::string Cause(const Catalogue& catalogue, const Confirmation& outage) {
 
 // Lambdas go by the name of the function around them, so neighbours of the path may have one name.
 std::vector<std::string> Callees(const Catalogue& catalogue, const Confirmation& outage) {
-  std::vector<std::string> names;
-  names.reserve(outage.path.size());
-  for (const model::FunctionId function : outage.path) names.push_back(FunctionPhrase(catalogue, function));
+  const auto name = [&](model::FunctionId function) { return FunctionPhrase(catalogue, function); };
+  auto names = outage.path | std::views::transform(name) | std::ranges::to<std::vector>();
   const auto repeated = std::ranges::unique(names);
   names.erase(repeated.begin(), repeated.end());
   if (!names.empty()) names.erase(names.begin());

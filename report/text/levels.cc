@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <ranges>
 #include <set>
 
 #include "model/runs/activity.h"
@@ -101,9 +102,7 @@ class Plot {
 };
 
 std::set<double, std::greater<>> TriedLevels(const Vulnerability& found) {
-  std::set<double, std::greater<>> levels;
-  for (const TriedPoint& point : found.points) levels.insert(point.level);
-  return levels;
+  return {std::from_range, found.points | std::views::transform(&TriedPoint::level)};
 }
 
 }  // namespace
@@ -113,9 +112,7 @@ const Vulnerability* PicturedOf(const model::Confirmation& outage) {
 }
 
 std::set<int64_t, std::greater<>> TriedLengths(const Vulnerability& found) {
-  std::set<int64_t, std::greater<>> lengths;
-  for (const TriedPoint& point : found.points) lengths.insert(point.length_ns);
-  return lengths;
+  return {std::from_range, found.points | std::views::transform(&TriedPoint::length_ns)};
 }
 
 std::string TitleOfLevels(const model::Catalogue& catalogue, const model::Confirmation& outage) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/algorithm/string/trim_all.hpp>
 #include <cctype>
 
 #include "model/printable.h"
@@ -48,15 +49,7 @@ std::string ToLogText(std::string_view raw) { return Disarmed(model::Printable(r
 std::string ToLogMarkup(std::string_view markup) { return Disarmed(markup, "&#58;", "&#91;"); }
 
 std::string OneLine(std::string_view text) {
-  std::string line;
-  bool broken = false;
-  for (const char c : text) {
-    const bool breaks = c == '\n' || c == '\r' || c == '\t';
-    if (!breaks && broken && !line.empty()) line += ' ';
-    if (!breaks) line += c;
-    broken = breaks;
-  }
-  return CleanText(line);
+  return CleanText(boost::algorithm::trim_fill_copy_if(std::string(text), " ", boost::is_any_of("\n\r\t")));
 }
 
 }  // namespace csnake::report

@@ -77,8 +77,7 @@ Json LengthJson(int64_t length_ns) {
 }
 
 Json SeenJson(const model::Catalogue& catalogue, const std::vector<SeenMargin>& all) {
-  Json json = Json::array();
-  for (const SeenMargin& seen : all) {
+  return ArrayOf(all, [&](const SeenMargin& seen) {
     Json one = FaultJson(catalogue, seen.margin.fault);
     one["at_rest"] = ShareJson(seen.margin.at_rest);
     one["under_trigger"] = ShareJson(seen.margin.under_trigger);
@@ -86,9 +85,8 @@ Json SeenJson(const model::Catalogue& catalogue, const std::vector<SeenMargin>& 
     one["wait_ms"] = LengthJson(seen.margin.wait_ns);
     one["soak"] = {{"name", seen.setup.name}, {"settings", seen.setup.settings}};
     one["trigger"] = TriggerJson(seen.trigger);
-    json.push_back(std::move(one));
-  }
-  return json;
+    return one;
+  });
 }
 
 }  // namespace
@@ -107,18 +105,12 @@ std::string MarginsText(const model::Catalogue& catalogue, const model::MarginSu
 }
 
 Json MarginsJson(const model::Catalogue& catalogue, const model::MarginSummary& summary) {
-  Json unmeasured = Json::array();
-  for (const model::Fault& fault : summary.unmeasured) unmeasured.push_back(FaultJson(catalogue, fault));
-  Json unreached;
-  if (summary.unreached) {
-    unreached = Json::array();
-    for (const model::SiteId id : *summary.unreached) unreached.push_back(SiteJson(catalogue, catalogue.sites.at(id)));
-  }
+  const auto site_json = [&](model::SiteId id) { return SiteJson(catalogue, catalogue.sites.at(id)); };
   return {{"nearest", SeenJson(catalogue, summary.nearest)},
           {"fired", SeenJson(catalogue, summary.fired)},
-          {"unmeasured", std::move(unmeasured)},
+          {"unmeasured", FaultsJson(catalogue, summary.unmeasured)},
           {"known", summary.known},
-          {"unreached", std::move(unreached)}};
+          {"unreached", summary.unreached ? Json(ArrayOf(*summary.unreached, site_json)) : Json()}};
 }
 
 }  // namespace csnake::report

@@ -30,8 +30,6 @@ std::string FunctionName(const model::Catalogue& catalogue, const model::Fault& 
   return name;
 }
 
-}  // namespace
-
 std::string_view Noun(model::Kind kind) {
   switch (kind) {
     case model::Kind::kDelay:
@@ -51,6 +49,32 @@ std::string_view Noun(model::Kind kind) {
   }
   return "condition";
 }
+
+// FormatSpan() would round a short delay to 0 ms.
+std::string FormatDelay(int64_t ns) {
+  const double ms = static_cast<double>(ns) / 1e6;
+  return ms < 1000 ? fmt::format("{:.4g} ms", ms) : FormatSpan(ns);
+}
+
+std::string DoseText(const model::Dose& dose) {
+  return fmt::format("{} each time, {} in all", FormatDelay(dose.delay_ns), FormatDelay(dose.total_ns));
+}
+
+std::string DoseOf(const model::Findings& findings, size_t index) {
+  const model::Edge& edge = findings.edges[index];
+  std::vector<std::string> parts;
+  if (edge.dose.hits > 1) parts.push_back(fmt::format("{} times in a row", edge.dose.hits));
+  if (edge.cause.kind == model::Kind::kDelay && edge.dose.delay_ns > 0) {
+    parts.push_back(DoseText(edge.dose));
+    if (const model::Dose shortest = ShortestDose(findings, index); shortest != edge.dose)
+      parts.push_back("enough: " + DoseText(shortest));
+  }
+  if (edge.dose.server.number > 0)
+    parts.push_back(fmt::format("in server {}, after its start-up", edge.dose.server.number));
+  return parts.empty() ? "" : fmt::format(" ({})", fmt::join(parts, "; "));
+}
+
+}  // namespace
 
 std::string_view Effect(const model::Edge& edge) {
   switch (edge.type) {
@@ -87,34 +111,6 @@ std::string Evidence(const model::Edge& edge) {
   return fmt::format("{}: {} of {} runs with the fault, {} of {} without, q {:.2g}", edge.workload, edge.injected_with,
                      edge.injected_runs, edge.plain_with, edge.plain_runs, edge.q);
 }
-
-namespace {
-
-// FormatSpan() would round a short delay to 0 ms.
-std::string FormatDelay(int64_t ns) {
-  const double ms = static_cast<double>(ns) / 1e6;
-  return ms < 1000 ? fmt::format("{:.4g} ms", ms) : FormatSpan(ns);
-}
-
-std::string DoseText(const model::Dose& dose) {
-  return fmt::format("{} each time, {} in all", FormatDelay(dose.delay_ns), FormatDelay(dose.total_ns));
-}
-
-std::string DoseOf(const model::Findings& findings, size_t index) {
-  const model::Edge& edge = findings.edges[index];
-  std::vector<std::string> parts;
-  if (edge.dose.hits > 1) parts.push_back(fmt::format("{} times in a row", edge.dose.hits));
-  if (edge.cause.kind == model::Kind::kDelay && edge.dose.delay_ns > 0) {
-    parts.push_back(DoseText(edge.dose));
-    if (const model::Dose shortest = ShortestDose(findings, index); shortest != edge.dose)
-      parts.push_back("enough: " + DoseText(shortest));
-  }
-  if (edge.dose.server.number > 0)
-    parts.push_back(fmt::format("in server {}, after its start-up", edge.dose.server.number));
-  return parts.empty() ? "" : fmt::format(" ({})", fmt::join(parts, "; "));
-}
-
-}  // namespace
 
 std::string SourceLines(std::string_view root, const model::Site& site, int context) {
   std::ifstream in(std::string(root) + "/" + site.file);

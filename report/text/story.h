@@ -15,8 +15,6 @@ std::string Describe(const model::Catalogue& catalogue, const model::Fault& faul
 // As an effect a delay is more work, not a slower one: "the loop in kv::Log::Apply (src/apply.cc:120)".
 std::string DescribeEffect(const model::Catalogue& catalogue, const model::Fault& effect);
 
-// Of a fault: "delay", "error return".
-std::string_view Noun(model::Kind kind);
 // How an edge leads from its cause to its effect: "causes", "slows the loop around it:".
 std::string_view Effect(const model::Edge& edge);
 // What shows an edge: "Failover.SlowDisk: 5 of 5 runs with the fault, 0 of 5 without, q 0.001".

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <ranges>
 
 #include "model/ids.h"
 #include "model/runs/activity.h"
@@ -73,11 +74,9 @@ std::string Findings(const model::Catalogue& catalogue, const model::Trial& tria
   if (trial.clock == model::Clock::kSimulated)
     text += Detail("simulated time", FormatSpan(trial.simulated_ns) + " in " + FormatSpan(trial.real_ns));
   if (IsCapacity(trial)) return text + (trial.borne ? Detail("sustained", WordsOf(*trial.borne, trial.trigger)) : "");
-  if (trial.role == model::TrialRole::kForce) {
-    std::vector<model::Fault> loops(trial.extra.size());
-    std::ranges::transform(trial.extra, loops.begin(), &model::ExtraWork::fault);
-    return text + Faults(catalogue, "extra work", loops, whole);
-  }
+  if (trial.role == model::TrialRole::kForce)
+    return text + Faults(catalogue, "extra work",
+                         {std::from_range, trial.extra | std::views::transform(&model::ExtraWork::fault)}, whole);
   if (whole && !trial.struck.empty()) text += Detail("struck", fmt::to_string(fmt::join(trial.struck, ", ")));
   if (whole && trial.effect) text += Detail("effect", std::to_string(*trial.effect));
   if (trial.health)

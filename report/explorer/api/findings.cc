@@ -28,12 +28,6 @@ void AddMarks(Value& json, const Marks& marks, const std::string& id) {
   if (const auto found = marks.find(id); found != marks.end()) json.update(found->second);
 }
 
-Value FaultValues(const model::Catalogue& catalogue, std::span<const model::Fault> faults) {
-  Value json = Value::array();
-  for (const model::Fault& fault : faults) json.push_back(Value(report::FaultJson(catalogue, fault)));
-  return json;
-}
-
 Value SoakRow(const model::Catalogue& catalogue, const model::Confirmation& outage) {
   const Value soak = report::SoakJson(catalogue, outage);
   Value row = {
@@ -42,7 +36,7 @@ Value SoakRow(const model::Catalogue& catalogue, const model::Confirmation& outa
       {"recovered_ms", soak["recovered_ms"]},
       {"stayed_ms", soak["stayed_ms"]},
       {"persists",
-       FaultValues(catalogue, std::span(outage.persists).first(std::min(kPersisting, outage.persists.size())))}};
+       report::FaultsJson(catalogue, std::span(outage.persists).first(std::min(kPersisting, outage.persists.size())))}};
   if (outage.trigger.fault) row["fault"] = report::FaultJson(catalogue, *outage.trigger.fault);
   if (!outage.prevented_by.empty()) row["repair"] = report::FaultJson(catalogue, outage.prevented_by.front().fault);
   row["title"] = report::AccountOf(catalogue, outage).headline;
@@ -52,10 +46,8 @@ Value SoakRow(const model::Catalogue& catalogue, const model::Confirmation& outa
 
 Value AccountValue(const report::Account& account) {
   const auto list = [](const std::vector<report::FaultInWords>& faults) {
-    Value json = Value::array();
-    for (const report::FaultInWords& one : faults)
-      json.push_back({{"site", model::ToHex(one.fault.site.value)}, {"words", one.words}});
-    return json;
+    return report::ArrayOf(
+        faults, [](const auto& one) { return Value{{"site", report::SiteHex(one.fault)}, {"words", one.words}}; });
   };
   return {{"title", account.title},
           {"headline", account.headline},
@@ -105,7 +97,7 @@ Value Row(const Snapshot& snapshot, const Marks& marks, size_t rank) {
                {"explanation", report::Explain(model::ReasonOf(best))},
                {"rank", rank + 1},
                {"story", report::StoryOf(snapshot.catalogue, findings, cluster)},
-               {"faults", FaultValues(snapshot.catalogue, model::FaultsOf(findings, best))},
+               {"faults", report::FaultsJson(snapshot.catalogue, model::FaultsOf(findings, best))},
                {"workloads", workloads}};
   if (cluster.confirmation) {
     const model::Confirmation& outage = findings.confirmations[*cluster.confirmation];

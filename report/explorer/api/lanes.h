@@ -1,4 +1,4 @@
-// report/explorer/api/lanes.h — one soak trial member by member, beside its control.
+// report/explorer/api/lanes.h — one soak trial node by node, beside its control.
 #pragma once
 
 #include <optional>
@@ -9,8 +9,8 @@
 
 namespace csnake::explorer {
 
-// It reads two records from disk. Absent: there is no such trial, or its record cannot be read. A trial of a release
-// without records has no lanes.
+// It reads two records from disk. Absent: there is no such trial, or its record cannot be read. A trial without a record
+// has no lanes.
 std::optional<Value> LanesAnswer(const Snapshot& snapshot, const std::string& trial_id);
 
 }  // namespace csnake::explorer

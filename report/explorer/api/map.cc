@@ -1,4 +1,6 @@
 // Faults and the edges between them: all at once, and around one place.
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <set>
 #include <tuple>
@@ -33,8 +35,8 @@ class Neighbours {
                       {"type", model::ToName(edge->type)},
                       {"workload", edge->workload}});
       if (model::IsStructural(edge->type)) continue;
-      json.back().update({{"injected", Share(edge->injected_with, edge->injected_runs)},
-                          {"plain", Share(edge->plain_with, edge->plain_runs)},
+      json.back().update({{"injected", fmt::format("{}/{}", edge->injected_with, edge->injected_runs)},
+                          {"plain", fmt::format("{}/{}", edge->plain_with, edge->plain_runs)},
                           {"q", edge->q},
                           {"only_nearer", model::IsExtrapolated(*edge)}});
     }
@@ -148,8 +150,7 @@ std::optional<Value> SourceAnswer(const Snapshot& snapshot, model::SiteId id, in
   if (!site) return std::nullopt;
   SourceFiles files(snapshot.root, snapshot.meta.created_s);
   const auto source = files.Around(*site, lines);
-  if (!source) return std::nullopt;
-  return Value{{"first_line", source->first_line}, {"lines", source->lines}, {"changed", source->changed}};
+  return source ? std::optional(SourceValue(*source)) : std::nullopt;
 }
 
 }  // namespace csnake::explorer

@@ -1,5 +1,6 @@
 // What was looked at, and what was left out or lost.
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 #include "model/findings/cycle.h"
@@ -35,9 +36,7 @@ Value LossNotices(const std::map<std::string, uint64_t>& losses) {
     notices.push_back({severity, {{"severity", ToName(severity)}, {"text", text}, {"count", count}}});
   }
   std::ranges::stable_sort(notices, std::greater(), &std::pair<store::Severity, Value>::first);
-  Value json = Value::array();
-  for (auto& [severity, notice] : notices) json.push_back(std::move(notice));
-  return json;
+  return report::ArrayOf(notices, &std::pair<store::Severity, Value>::second);
 }
 
 Value Notices(const Snapshot& snapshot) {
@@ -62,17 +61,14 @@ Value ExclusionsOf(const model::Catalogue& catalogue) {
   std::map<std::string_view, std::vector<const model::Site*>> by_reason;
   for (const auto& [id, site] : catalogue.sites)
     if (!site.excluded.empty()) by_reason[site.excluded].push_back(&site);
-  std::vector<std::pair<size_t, Value>> sorted;
-  for (const auto& [reason, sites] : by_reason) {
-    Value examples = Value::array();
-    for (const model::Site* site : std::span(sites).first(std::min(kExamples, sites.size())))
-      examples.push_back(Value(report::SiteJson(catalogue, *site)));
-    sorted.push_back({sites.size(), {{"reason", reason}, {"count", sites.size()}, {"examples", std::move(examples)}}});
-  }
-  std::ranges::stable_sort(sorted, std::greater(), &std::pair<size_t, Value>::first);
-  Value json = Value::array();
-  for (auto& [count, group] : sorted) json.push_back(std::move(group));
-  return json;
+  const auto example = [&](const model::Site* site) { return report::SiteJson(catalogue, *site); };
+  std::vector<Value> groups;
+  for (const auto& [reason, sites] : by_reason)
+    groups.push_back({{"reason", reason},
+                      {"count", sites.size()},
+                      {"examples", report::ArrayOf(std::views::take(sites, kExamples), example)}});
+  std::ranges::stable_sort(groups, std::greater(), [](const Value& group) { return group["count"].get<size_t>(); });
+  return groups;
 }
 
 }  // namespace

@@ -4,28 +4,24 @@
 #include <netinet/in.h>
 
 #include <algorithm>
+#include <charconv>
 #include <nlohmann/json.hpp>
+#include <ranges>
 
 namespace csnake::explorer {
 namespace {
 
 constexpr size_t kTargetMax = 4096;
 
-int HexDigit(char c) {
-  if (c >= '0' && c <= '9') return c - '0';
-  if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-  return c >= 'A' && c <= 'F' ? c - 'A' + 10 : -1;
-}
-
 std::optional<std::string> Decode(std::string_view text) {
   std::string decoded;
   for (size_t i = 0; i < text.size(); ++i) {
     char c = text[i];
     if (c == '%') {
-      const int high = i + 2 < text.size() ? HexDigit(text[i + 1]) : -1;
-      const int low = i + 2 < text.size() ? HexDigit(text[i + 2]) : -1;
-      if (high < 0 || low < 0) return std::nullopt;
-      c = static_cast<char>(high * 16 + low);
+      const std::string_view digits = text.substr(i + 1, 2);
+      uint8_t code = 0;
+      if (std::from_chars(digits.begin(), digits.end(), code, 16).ptr - digits.begin() != 2) return std::nullopt;
+      c = static_cast<char>(code);
       i += 2;
     }
     if (static_cast<unsigned char>(c) < 0x20 || c == 0x7f) return std::nullopt;
@@ -34,15 +30,11 @@ std::optional<std::string> Decode(std::string_view text) {
   return decoded;
 }
 
-// Calls `take` with each part; false when one of them cannot be taken.
-template <typename Take>
-bool Split(std::string_view text, char separator, Take take) {
-  while (!text.empty()) {
-    const size_t end = std::min(text.find(separator), text.size());
-    if (!take(text.substr(0, end))) return false;
-    text.remove_prefix(std::min(end + 1, text.size()));
-  }
-  return true;
+// A separator at the end begins no further part.
+std::vector<std::string_view> Split(std::string_view text, char separator) {
+  auto parts = std::views::split(text, separator) | std::ranges::to<std::vector<std::string_view>>();
+  if (text.ends_with(separator)) parts.pop_back();
+  return parts;
 }
 
 // Takes as long for a wrong beginning as for a wrong end.
@@ -54,15 +46,12 @@ bool IsToken(std::string_view given, std::string_view token) {
 }
 
 bool HasCookie(std::string_view cookies, const Access& access) {
-  bool found = false;
-  Split(cookies, ';', [&](std::string_view cookie) {
+  return std::ranges::any_of(Split(cookies, ';'), [&](std::string_view cookie) {
     cookie.remove_prefix(std::min(cookie.find_first_not_of(' '), cookie.size()));
     const size_t equals = cookie.find('=');
-    found = found || (equals != std::string_view::npos && cookie.substr(0, equals) == access.cookie_name &&
-                      IsToken(cookie.substr(equals + 1), access.token));
-    return true;
+    return equals != std::string_view::npos && cookie.substr(0, equals) == access.cookie_name &&
+           IsToken(cookie.substr(equals + 1), access.token);
   });
-  return found;
 }
 
 enum class Address : uint8_t { kNone, kLoopback, kOther };
@@ -103,19 +92,18 @@ std::optional<Target> ParseTarget(std::string_view target) {
   target = target.substr(0, target.find('#'));
   const size_t mark = std::min(target.find('?'), target.size());
   Target parsed;
-  const bool path = Split(target.substr(1, mark - 1), '/', [&](std::string_view part) {
+  for (const std::string_view part : Split(target.substr(1, mark - 1), '/')) {
     auto name = Decode(part);
-    if (name) parsed.path.push_back(*std::move(name));
-    return name.has_value();
-  });
-  const bool query = Split(target.substr(std::min(mark + 1, target.size())), '&', [&](std::string_view part) {
+    if (!name) return std::nullopt;
+    parsed.path.push_back(*std::move(name));
+  }
+  for (const std::string_view part : Split(target.substr(std::min(mark + 1, target.size())), '&')) {
     const size_t equals = std::min(part.find('='), part.size());
     const auto name = Decode(part.substr(0, equals));
     auto value = Decode(part.substr(std::min(equals + 1, part.size())));
-    if (name && value) parsed.query.insert_or_assign(*name, *std::move(value));
-    return name && value;
-  });
-  if (!path || !query) return std::nullopt;
+    if (!name || !value) return std::nullopt;
+    parsed.query.insert_or_assign(*name, *std::move(value));
+  }
   return parsed;
 }
 

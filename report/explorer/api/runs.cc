@@ -12,6 +12,8 @@
 namespace csnake::explorer {
 namespace {
 
+using report::InMilliseconds;
+
 constexpr size_t kRuns = 5000;
 constexpr size_t kEvents = 500;
 constexpr size_t kDrawn = 500;  // Trials with their course, when they recovered.
@@ -19,11 +21,14 @@ constexpr size_t kDrawn = 500;  // Trials with their course, when they recovered
 Value RunValue(const RunRow& run) {
   Value json = {{"id", IdOf(run.key)},      {"workload", run.key.workload},
                 {"repeat", run.key.repeat}, {"ending", model::ToName(run.ending)},
-                {"status", run.status},     {"ms", Milliseconds(run.body_ns)},
+                {"status", run.status},     {"ms", InMilliseconds(run.body_ns)},
                 {"losses", run.losses}};
   if (!run.key.fault) return json;
   json["fault"] = model::ToHex(run.key.fault->site.value);
-  json["dose"] = DoseValue(*run.key.fault, run.key.dose);
+  if (const model::Dose& dose = run.key.dose; run.key.fault->kind == model::Kind::kDelay)
+    json["dose"] = {{"delay_ms", InMilliseconds(dose.delay_ns)}, {"total_ms", InMilliseconds(dose.total_ns)}};
+  else
+    json["dose"] = {{"first_hit", dose.first_hit}, {"hits", dose.hits}};
   if (model::HasOutcomes(run.key.fault->kind)) json["value"] = run.key.fault->value != 0;
   return json;
 }
@@ -58,8 +63,8 @@ Value EventsOf(const Snapshot& snapshot, const model::Run& run) {
     json.push_back({{"site", model::ToHex(key.first.value)},
                     {"count", event.count},
                     {"usual", event.usual},
-                    {"first_ms", Milliseconds(event.first_ns)},
-                    {"last_ms", Milliseconds(event.last_ns)}});
+                    {"first_ms", InMilliseconds(event.first_ns)},
+                    {"last_ms", InMilliseconds(event.last_ns)}});
     if (model::HasOutcomes(snapshot.catalogue.Find(key.first)->kind)) json.back()["value"] = key.second != 0;
   }
   return json;
@@ -96,18 +101,16 @@ void AddCommand(Value& json, const Snapshot& snapshot, const store::Campaign& ca
 }
 
 Value TrialValue(const model::Catalogue& catalogue, const model::Trial& trial, bool with_course) {
-  Value persists = Value::array();
-  for (const model::Fault& fault : trial.persists) persists.push_back(model::ToHex(fault.site.value));
   Value json = {{"soak", trial.setup.name},
                 {"settings", report::SettingsJson(trial.setup)},
                 {"trigger", report::TriggerJson(trial.trigger)},
-                {"persists", std::move(persists)},
+                {"persists", report::ArrayOf(trial.persists, report::SiteHex)},
                 {"repeat", trial.repeat},
                 {"fresh", trial.fresh},
                 {"outcome", model::ToName(trial.outcome)},
-                {"watched_ms", Milliseconds(trial.watched_ns)}};
+                {"watched_ms", InMilliseconds(trial.watched_ns)}};
   json.update(Value(report::TrialDetailsJson(catalogue, trial)));
-  if (model::IsBack(trial.outcome)) json["recovery_ms"] = Milliseconds(trial.recovery_ns);
+  if (model::IsBack(trial.outcome)) json["recovery_ms"] = InMilliseconds(trial.recovery_ns);
   if (!trial.setup.condition.IsNone()) json["under"] = report::PhraseOf(catalogue, trial.setup.condition);
   if (trial.borne && trial.role == model::TrialRole::kCapacity)
     json["bore"] = report::WordsOf(*trial.borne, trial.trigger);
@@ -124,8 +127,7 @@ Value RunsAnswer(const Snapshot& snapshot) {
     std::ranges::stable_sort(chosen, {}, [](const RunRow* run) { return run->ending == model::Ending::kPassed; });
     chosen.resize(kRuns);
   }
-  Value runs = Value::array();
-  for (const RunRow* run : chosen) runs.push_back(RunValue(*run));
+  Value runs = report::ArrayOf(chosen, [](const RunRow* run) { return RunValue(*run); });
   Value sites = SitesNamedIn(runs, snapshot.catalogue, nullptr);
   return {{"total", snapshot.runs.size()}, {"runs", std::move(runs)}, {"sites", std::move(sites)}};
 }
@@ -144,9 +146,9 @@ std::optional<Value> RunAnswer(const Snapshot& snapshot, const Conclusions& conc
     const model::Injection& made = (*run)->injection;
     json["injection"] = {{"hits", made.hits},
                          {"fired", made.fired},
-                         {"first_ms", Milliseconds(made.first_ns)},
-                         {"last_ms", Milliseconds(made.last_ns)},
-                         {"slept_ms", Milliseconds(made.slept_ns)}};
+                         {"first_ms", InMilliseconds(made.first_ns)},
+                         {"last_ms", InMilliseconds(made.last_ns)},
+                         {"slept_ms", InMilliseconds(made.slept_ns)}};
   }
   AddCommand(json, snapshot, **campaign, conclusions, **run);
   json["sites"] = SitesNamedIn(json, snapshot.catalogue, nullptr);

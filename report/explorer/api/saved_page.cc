@@ -1,8 +1,8 @@
 #include "report/explorer/api/saved_page.h"
 
-#include <algorithm>
+#include <boost/algorithm/string/replace.hpp>
+#include <ranges>
 #include <set>
-#include <span>
 
 #include "report/explorer/api/lanes.h"
 #include "report/text/evidence.h"
@@ -20,27 +20,8 @@ constexpr size_t kWithLogs = 5;  // Outages whose first trial has its lanes.
 
 // No text in it can end the element that holds it.
 std::string ForHtml(const Value& value) {
-  const std::string text = value.dump(-1, ' ', true, Value::error_handler_t::replace);
-  std::string safe;
-  for (size_t at = 0; at < text.size();) {
-    const size_t bracket = std::min(text.find('<', at), text.size());
-    safe.append(text, at, bracket - at);
-    if (bracket < text.size()) safe += "\\u003c";
-    at = bracket + 1;
-  }
-  return safe;
+  return boost::replace_all_copy(value.dump(-1, ' ', true, Value::error_handler_t::replace), "<", "\\u003c");
 }
-
-class Answers {
- public:
-  void Add(const std::string& address, const Value& answer) {
-    text_ += (text_.empty() ? "{" : ",\n") + ForHtml(address) + ":" + ForHtml(answer);
-  }
-  std::string Text() const { return text_ + "}"; }
-
- private:
-  std::string text_;
-};
 
 }  // namespace
 
@@ -51,18 +32,20 @@ model::Result<std::string> SavedPage(std::string_view page, const Snapshot& snap
     return model::Fail(model::Code::kUnavailable,
                        "this csnake was built without the explorer's page, so there is nothing to save: install Node "
                        "18 or later and build again with ./dev build");
-  Answers answers;
-  answers.Add("/api/overview", OverviewAnswer(snapshot, true));
-  answers.Add("/api/findings", FindingsAnswer(snapshot, marks));
-  answers.Add("/api/map", MapAnswer(snapshot));
-  answers.Add("/api/health", HealthAnswer(snapshot));
-  answers.Add("/api/trials", TrialsAnswer(snapshot));
-  answers.Add("/api/runs", RunsAnswer(snapshot));
+  std::string answers;
+  const auto add = [&](const std::string& address, const Value& answer) {
+    answers += (answers.empty() ? "{" : ",\n") + ForHtml(address) + ":" + ForHtml(answer);
+  };
+  add("/api/overview", OverviewAnswer(snapshot, true));
+  add("/api/findings", FindingsAnswer(snapshot, marks));
+  add("/api/map", MapAnswer(snapshot));
+  add("/api/health", HealthAnswer(snapshot));
+  add("/api/trials", TrialsAnswer(snapshot));
+  add("/api/runs", RunsAnswer(snapshot));
   const model::Findings& findings = snapshot.findings;
   std::set<model::SiteId> sites;
-  for (const model::Cluster& cluster :
-       std::span(findings.clusters).first(std::min(kFindings, findings.clusters.size()))) {
-    answers.Add("/api/findings/" + cluster.id, *FindingAnswer(snapshot, marks, conclusions, cluster.id));
+  for (const model::Cluster& cluster : std::views::take(findings.clusters, kFindings)) {
+    add("/api/findings/" + cluster.id, *FindingAnswer(snapshot, marks, conclusions, cluster.id));
     for (const model::Fault& fault : model::FaultsOf(findings, findings.cycles[cluster.cycles.front()]))
       if (sites.size() < kSites) sites.insert(fault.site);
     if (!cluster.confirmation) continue;
@@ -70,15 +53,14 @@ model::Result<std::string> SavedPage(std::string_view page, const Snapshot& snap
          report::SustainingLoopOf(snapshot.catalogue, findings.confirmations[*cluster.confirmation]).nodes)
       if (node.fault && sites.size() < kSites) sites.insert(node.fault->site);
   }
-  for (const model::Confirmation& outage :
-       std::span(findings.confirmations).first(std::min(kWithLogs, findings.confirmations.size())))
+  for (const model::Confirmation& outage : std::views::take(findings.confirmations, kWithLogs))
     if (const auto trials = report::TrialsOf(outage, snapshot.trials); !trials.empty())
       if (const auto lanes = LanesAnswer(snapshot, report::IdOf(*trials.front())))
-        answers.Add("/api/trials/" + report::IdOf(*trials.front()), *lanes);
+        add("/api/trials/" + report::IdOf(*trials.front()), *lanes);
   for (const model::SiteId site : sites)
-    if (const auto answer = SiteAnswer(snapshot, site)) answers.Add("/api/sites/" + model::ToHex(site.value), *answer);
+    if (const auto answer = SiteAnswer(snapshot, site)) add("/api/sites/" + model::ToHex(site.value), *answer);
   const size_t inside = place + kPlace.size() - kEnd.size();
-  return std::string(page.substr(0, inside)) + answers.Text() + std::string(page.substr(inside));
+  return std::string(page.substr(0, inside)) + answers + "}" + std::string(page.substr(inside));
 }
 
 }  // namespace csnake::explorer

@@ -31,29 +31,14 @@ std::string IdOf(const store::RunKey& key) { return model::ToHex(model::Hash(sto
 
 Result<std::shared_ptr<const Snapshot>> ReadSnapshot(const std::string& root, const store::Campaign& campaign,
                                                      const Conclusions& conclusions) {
-  auto snapshot = std::make_shared<Snapshot>();
-  snapshot->root = root;
   auto meta = campaign.ReadMeta();
   if (!meta) return std::unexpected(meta.error());
-  snapshot->meta = std::move(*meta).value_or(store::Meta{});
   auto workloads = campaign.ReadWorkloads();
   if (!workloads) return std::unexpected(workloads.error());
-  snapshot->workloads = *std::move(workloads);
   auto analysed = conclusions.analyse(campaign);
   if (!analysed) return std::unexpected(analysed.error());
-  auto catalogue =
-      analysed->catalogue ? Result<model::Catalogue>(*std::move(analysed->catalogue)) : campaign.ReadCatalogue();
-  if (!catalogue) return std::unexpected(catalogue.error());
-  snapshot->catalogue = *std::move(catalogue);
-  snapshot->trials = std::move(analysed->trials);
-  snapshot->overruns = std::move(analysed->overruns);
-  snapshot->findings = std::move(analysed->findings);
-  snapshot->unstable_terms = std::move(analysed->unstable_terms);
-  snapshot->campaign = std::move(analysed->campaign);
-  snapshot->experiments = analysed->experiments;
-  snapshot->status = std::move(analysed->status);
-  snapshot->baseline = std::move(analysed->baseline);
-  snapshot->gone = std::move(analysed->gone);
+  auto snapshot = std::make_shared<Snapshot>(*std::move(analysed), root, std::move(*meta).value_or(store::Meta{}),
+                                             *std::move(workloads));
   if (const auto good = ReadRuns(campaign, *snapshot); !good) return std::unexpected(good.error());
   return snapshot;
 }

@@ -45,10 +45,10 @@ struct Analysed {
   uint64_t experiments = 0;
   std::map<std::string, std::string> status = {};  // Finding -> "new" or "known"; empty without a baseline.
   std::vector<Gone> gone = {};
-  std::optional<BaselineTimes> baseline = {};      // Absent: there is no such file.
-  std::set<std::string> unstable_terms = {};       // Of the analysis: the solver needs them to refuse the same links.
-  std::optional<model::Catalogue> catalogue = {};  // Spares reading it again.
-  std::vector<model::Trial> trials = {};           // That the findings rest on.
+  std::optional<BaselineTimes> baseline = {};  // Absent: there is no such file.
+  std::set<std::string> unstable_terms = {};   // Of the analysis: the solver needs them to refuse the same links.
+  model::Catalogue catalogue = {};
+  std::vector<model::Trial> trials = {};  // That the findings rest on.
   report::Overruns overruns = {};
 };
 
@@ -88,21 +88,11 @@ std::string IdOf(const store::RunKey& key);
 
 using store::Usual;
 
-struct Snapshot {
+struct Snapshot : Analysed {
   std::string root = {};  // Absolute path of project.root.
-  std::string campaign = {};
   store::Meta meta = {};
-  uint64_t experiments = 0;
-  model::Catalogue catalogue = {};
-  model::Findings findings = {};
-  std::set<std::string> unstable_terms = {};
   std::vector<store::Workload> workloads = {};
-  std::vector<model::Trial> trials = {};
-  report::Overruns overruns = {};
   std::vector<RunRow> runs = {};
-  std::map<std::string, std::string> status = {};  // As in Analysed, like the next.
-  std::vector<Gone> gone = {};
-  std::optional<BaselineTimes> baseline = {};   // Absent: there is no such file.
   std::map<std::string, Usual> usual = {};      // By workload.
   std::map<std::string, uint64_t> losses = {};  // By name, over all runs.
 };

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/beast/core/file_posix.hpp>
 #include <climits>
 #include <filesystem>
 #include <iterator>
@@ -20,20 +21,6 @@ using model::Result;
 
 constexpr off_t kFileMax = 8 << 20;
 constexpr size_t kLineMax = 500;
-
-class Descriptor {
- public:
-  explicit Descriptor(int number) : number_(number) {}
-  ~Descriptor() {
-    if (number_ >= 0) close(number_);
-  }
-  Descriptor(const Descriptor&) = delete;
-  Descriptor& operator=(const Descriptor&) = delete;
-  int number() const { return number_; }
-
- private:
-  int number_;
-};
 
 // Whether an open file lies under `root`, wherever its name led.
 bool IsUnder(int file, const std::string& root) {
@@ -68,16 +55,17 @@ std::string ReadAll(int file) {
 
 Result<SourceFiles::File> SourceFiles::Read(const std::string& name) const {
   const std::string path = (std::filesystem::path(root_) / name).string();  // An absolute name replaces the root.
-  const Descriptor file(open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC));
+  boost::beast::file_posix file;
+  file.native_handle(open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC));
   struct stat status = {};
-  if (file.number() < 0 || fstat(file.number(), &status) != 0)
+  if (!file.is_open() || fstat(file.native_handle(), &status) != 0)
     return Fail(Code::kNotFound, name + " cannot be read; was it moved since the campaign?");
-  if (!IsUnder(file.number(), root_))
+  if (!IsUnder(file.native_handle(), root_))
     return Fail(Code::kNotFound, name + " lies outside of the project's root, so it is not shown");
   if (!S_ISREG(status.st_mode) || status.st_size > kFileMax)
     return Fail(Code::kNotFound, name + " is no source file, or very large");
   File read{.changed = status.st_mtim.tv_sec > created_s_};
-  std::istringstream in(ReadAll(file.number()));
+  std::istringstream in(ReadAll(file.native_handle()));
   for (std::string line; std::getline(in, line);) {
     if (line.ends_with('\r')) line.pop_back();
     if (line.size() > kLineMax) line = line.substr(0, kLineMax) + " ...";

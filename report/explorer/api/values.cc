@@ -23,23 +23,15 @@ void FindSites(const Value& json, const model::Catalogue& catalogue, std::set<mo
 
 std::string ToText(const Value& value) { return value.dump(-1, ' ', false, Value::error_handler_t::replace); }
 
-double Milliseconds(int64_t ns) { return static_cast<double>(ns) / 1e6; }
-
-Value DoseValue(const model::Fault& fault, const model::Dose& dose) {
-  if (fault.kind == model::Kind::kDelay)
-    return {{"delay_ms", Milliseconds(dose.delay_ns)}, {"total_ms", Milliseconds(dose.total_ns)}};
-  return {{"first_hit", dose.first_hit}, {"hits", dose.hits}};
+Value SourceValue(const SourceLines& source) {
+  return {{"first_line", source.first_line}, {"lines", source.lines}, {"changed", source.changed}};
 }
 
-std::string Share(int some, int all) { return std::to_string(some) + "/" + std::to_string(all); }
-
 void AddSource(Value& json, SourceFiles& files, const model::Site& site, int context) {
-  const auto source = files.Around(site, context);
-  if (!source) {
+  if (const auto source = files.Around(site, context))
+    json["source"] = SourceValue(*source);
+  else
     json["source_missing"] = source.error().message;
-    return;
-  }
-  json["source"] = {{"first_line", source->first_line}, {"lines", source->lines}, {"changed", source->changed}};
 }
 
 Value SitesNamedIn(const Value& json, const model::Catalogue& catalogue, SourceFiles* files) {

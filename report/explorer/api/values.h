@@ -15,10 +15,7 @@ using Value = nlohmann::json;
 // Bytes that are no UTF-8, in names, source or logs, are replaced.
 std::string ToText(const Value& value);
 
-Value DoseValue(const model::Fault& fault, const model::Dose& dose);
-std::string Share(int some, int all);  // "5/5".
-double Milliseconds(int64_t ns);
-
+Value SourceValue(const SourceLines& source);
 // Adds `source`, or `source_missing` with the reason.
 void AddSource(Value& json, SourceFiles& files, const model::Site& site, int context);
 

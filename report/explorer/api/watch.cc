@@ -52,15 +52,7 @@ void AddActivity(Value& live, const Snapshot& snapshot, const store::Activity& n
     live["finding"] = finding;
 }
 
-}  // namespace
-
-uint64_t WrittenNs(const std::string& path) {
-  struct stat file = {};
-  return stat(path.c_str(), &file) == 0
-             ? static_cast<uint64_t>(file.st_mtim.tv_sec * 1'000'000'000 + file.st_mtim.tv_nsec)
-             : 0;
-}
-
+// Changes whenever something is written to the campaign. 0: there is none.
 uint64_t StateOfFiles(const std::string& root) {
   uint64_t state = 0;
   std::error_code error;
@@ -74,6 +66,15 @@ uint64_t StateOfFiles(const std::string& root) {
     state += one;  // In any order.
   }
   return state;
+}
+
+}  // namespace
+
+uint64_t WrittenNs(const std::string& path) {
+  struct stat file = {};
+  return stat(path.c_str(), &file) == 0
+             ? static_cast<uint64_t>(file.st_mtim.tv_sec * 1'000'000'000 + file.st_mtim.tv_nsec)
+             : 0;
 }
 
 Watch::Watch(WatchOptions options, std::shared_ptr<const Snapshot> snapshot)

@@ -47,8 +47,6 @@ class Watch {
   std::jthread thread_;  // Last: it uses all of the above.
 };
 
-// Changes whenever something is written to the campaign. 0: there is none.
-uint64_t StateOfFiles(const std::string& root);
 // When the file was written. 0: there is none.
 uint64_t WrittenNs(const std::string& path);
 

@@ -178,6 +178,7 @@ Conclusions World::conclusions() const {
                             .campaign = "relay-1-1700000000",
                             .experiments = 1,
                             .unstable_terms = {"mode"},
+                            .catalogue = campaign.ReadCatalogue().value(),
                             .trials = campaign.ReadTrials().value()};
           },
           .refused =
