@@ -32,7 +32,8 @@ std::optional<std::string> Decode(std::string_view text) {
 
 // A separator at the end begins no further part.
 std::vector<std::string_view> Split(std::string_view text, char separator) {
-  auto parts = std::views::split(text, separator) | std::ranges::to<std::vector<std::string_view>>();
+  std::vector<std::string_view> parts;
+  for (const auto part : std::views::split(text, separator)) parts.emplace_back(part);
   if (text.ends_with(separator)) parts.pop_back();
   return parts;
 }
