@@ -84,7 +84,7 @@ void AddMatrix(Node main, const Matrix& matrix) {
     Add(cells, "th", {}, row.fault);
     for (const std::optional<Matrix::Cell>& cell : row.cells)
       if (cell)
-        Add(cells, "td", {{"class", ToName(cell->verdict)}, {"title", "csnake runs --trial " + cell->trials.front()}},
+        Add(cells, "td", {{"class", ToName(cell->state)}, {"title", "csnake runs --trial " + cell->trials.front()}},
             cell->Text());
       else
         Add(cells, "td", {}, "-");

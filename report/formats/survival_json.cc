@@ -88,7 +88,7 @@ Json TableJson(const SurvivalTable& table) {
 Json CellJson(const std::optional<Matrix::Cell>& cell) {
   if (!cell) return {};
   Json json = {
-      {"verdict", ToName(cell->verdict)}, {"words", cell->words}, {"times", cell->times}, {"trials", cell->trials}};
+      {"verdict", ToName(cell->state)}, {"words", cell->words}, {"times", cell->times}, {"trials", cell->trials}};
   if (!cell->note.empty()) json["note"] = cell->note;
   for (const int64_t time_ms : cell->times_ms) {
     json["times_ms"].push_back(time_ms);

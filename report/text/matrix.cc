@@ -19,21 +19,20 @@ namespace csnake::report {
 namespace {
 
 using model::EventResult;
-using Verdict = Matrix::Verdict;
 
 constexpr size_t kTerminalColumns = 80;
 
 std::string TimeInCell(int64_t length_ns) { return length_ns < 1'000'000'000 ? "<1 s" : FormatSpan(length_ns); }
 
 // One instance may have stayed down by chance. A crash or a lost write has its evidence.
-std::pair<Verdict, std::string> VerdictOn(const EventResult& result) {
+std::pair<CellState, std::string> CellStateOf(const EventResult& result) {
   const int trials = result.recovered + result.stayed_down + result.failed_permanently;
   if (result.failed_permanently > 0)
-    return {Verdict::kFailed, fmt::format("FAILED for good in {} of {}", result.failed_permanently, trials)};
-  if (result.stayed_down > 1) return {Verdict::kFailed, fmt::format("DOWN in {} of {}", result.stayed_down, trials)};
-  if (result.stayed_down == 1) return {Verdict::kUnconfirmed, fmt::format("down in 1 of {}, unconfirmed", trials)};
-  if (result.suspicions > 0) return {Verdict::kUnconfirmed, "ok, but errors continue"};
-  return {Verdict::kRecovered,
+    return {CellState::kFailed, fmt::format("FAILED for good in {} of {}", result.failed_permanently, trials)};
+  if (result.stayed_down > 1) return {CellState::kFailed, fmt::format("DOWN in {} of {}", result.stayed_down, trials)};
+  if (result.stayed_down == 1) return {CellState::kUnconfirmed, fmt::format("down in 1 of {}, unconfirmed", trials)};
+  if (result.suspicions > 0) return {CellState::kUnconfirmed, "ok, but errors continue"};
+  return {CellState::kRecovered,
           std::string(result.no_failover ? "no failover" : "ok") + (result.verify_note.empty() ? "" : ", see verify")};
 }
 
@@ -49,11 +48,11 @@ std::string OverrunWords(const model::SoakSetup& setup, const model::Trigger& tr
 
 Matrix::Cell CellOf(const model::SoakSetup& setup, const EventResult& result, const Overruns& overruns) {
   Matrix::Cell cell;
-  std::tie(cell.verdict, cell.words) = VerdictOn(result);
+  std::tie(cell.state, cell.words) = CellStateOf(result);
   if (const std::string over = OverrunWords(setup, result.trigger, overruns);
-      !over.empty() && cell.verdict != Verdict::kFailed) {
+      !over.empty() && cell.state != CellState::kFailed) {
     cell.words = (result.stayed_down > 0 ? cell.words + "; " : "") + over + (result.recovered > 0 ? ":" : "");
-    cell.verdict = Verdict::kFailed;
+    cell.state = CellState::kFailed;
   }
   if (result.recovered > 0)
     cell.times = result.downtime_ns.transform(TimeInCell).value_or("?") + " / " + TimeInCell(result.recovery_ns);
@@ -80,7 +79,7 @@ std::string TextOf(const std::optional<Matrix::Cell>& cell) { return cell ? cell
 
 std::string Coloured(const std::optional<Matrix::Cell>& cell) {
   constexpr std::array kColours = {32, 33, 31};  // Green, yellow and red.
-  return cell ? fmt::format("\033[{}m{}\033[0m", kColours.at(std::to_underlying(cell->verdict)), cell->Text()) : "-";
+  return cell ? fmt::format("\033[{}m{}\033[0m", kColours.at(std::to_underlying(cell->state)), cell->Text()) : "-";
 }
 
 // "verify after crash 6.0 s, leader: 515 of 4,213 writes are lost"
@@ -120,9 +119,9 @@ std::string BlockText(const Matrix& matrix, std::span<const size_t> widths, size
 
 }  // namespace
 
-std::string_view ToName(Verdict verdict) {
+std::string_view ToName(CellState state) {
   constexpr std::array<std::string_view, 3> kNames = {"recovered", "unconfirmed", "failed"};
-  return kNames.at(std::to_underlying(verdict));
+  return kNames.at(std::to_underlying(state));
 }
 
 std::string TitleOfMatrix(const model::SoakSetup& setup) { return "What " + OneLine(NameOf(setup)) + " survives"; }
@@ -198,9 +197,8 @@ std::string MatrixMarkdown(const Matrix& matrix) {
   for (const Matrix::Row& row : matrix.rows) {
     text += "| " + PlainToMarkdown(row.fault) + " |";
     for (const std::optional<Matrix::Cell>& cell : row.cells)
-      text += cell
-                  ? fmt::format(" {} {} |", kMarks.at(std::to_underlying(cell->verdict)), PlainToMarkdown(cell->Text()))
-                  : " |";
+      text += cell ? fmt::format(" {} {} |", kMarks.at(std::to_underlying(cell->state)), PlainToMarkdown(cell->Text()))
+                   : " |";
     text += "\n";
   }
   text += fmt::format("\n{}\n\n", kMatrixLegend);

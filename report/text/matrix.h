@@ -1,4 +1,4 @@
-// report/text/matrix.h — the resilience matrix of a soak: faults by victims, with a verdict and two times in each cell.
+// report/text/matrix.h — the resilience matrix of a soak: faults by victims, with a state and two times in each cell.
 //
 //   model::Survival => MatrixOf() => a terminal, Markdown, HTML, JSON and the explorer
 #pragma once
@@ -15,11 +15,12 @@
 
 namespace csnake::report {
 
+enum class CellState : uint8_t { kRecovered, kUnconfirmed, kFailed };
+
 // All text is plain and on one line.
 struct Matrix {
-  enum class Verdict : uint8_t { kRecovered, kUnconfirmed, kFailed };
   struct Cell {
-    Verdict verdict = Verdict::kRecovered;
+    CellState state = CellState::kRecovered;
     std::string words = {};                // "ok", "DOWN in 3 of 3".
     std::string times = {};                // "5.8 s / 7.4 s"; empty if no instance recovered.
     std::vector<std::string> trials = {};  // Their ids. Those that did not recover come first.
@@ -41,7 +42,7 @@ struct Matrix {
 inline constexpr std::string_view kMatrixLegend =
     "times: downtime (below half of the usual goodput) / recovery after the fault";
 
-std::string_view ToName(Matrix::Verdict verdict);  // "recovered", "unconfirmed", "failed".
+std::string_view ToName(CellState state);  // "recovered", "unconfirmed", "failed".
 
 std::string TitleOfMatrix(const model::SoakSetup& setup);
 
