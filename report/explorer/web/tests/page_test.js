@@ -29,7 +29,7 @@ for (const colorScheme of ['light', 'dark'])
     assert.deepEqual(all, []);
   }, story(), { colorScheme, bypassCSP: true }));
 
-test('an outage leads with the line to fix, and blames none that no knock-out named', () => withPage(async (page, server) => {
+test('an outage leads with the line to fix, and blames none that no ablation named', () => withPage(async (page, server) => {
   await see(page, /Permanent failures.*name_node is gone/s);
   await visit(page, `findings/${confirmed}`);
   await read(page, 'The error at src/name_node_stub.cc:9 keeps the outage going');
@@ -77,7 +77,7 @@ test('a trial shows what its verdict rests on', () => withPage(async (page) => {
 
 test('trials are told in the words of the manual, and a search finds those and the values of the JSON', () => {
   const answers = story(), [first] = answers['/api/trials'].trials;
-  const kinds = [['stayed', 'did not recover', {}], ['does not come back', 'failed for good', { outcome: 'does not come back' }],
+  const kinds = [['stayed', 'did not recover', {}], ['does not come back', 'failed permanently', { outcome: 'does not come back' }],
     ['not made', 'skipped', { outcome: 'not made' }], ['void', 'invalid', { outcome: 'undecided', void: true }]];
   answers['/api/trials'].trials = kinds.map(([, , fields], i) => ({ ...first, ...fields, id: `0000000${i}` }));
   kinds.forEach((_, i) => (answers[`/api/trials/0000000${i}`] = answers['/api/trials/0000000b']));

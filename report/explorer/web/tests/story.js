@@ -47,7 +47,7 @@ export function story() {
   const sites = { [loop.site]: { ...loop, source: source(12, '  for (const Entry& entry : report) {') }, [error.site]: { ...error, source: source(9, '    throw RpcError("no answer");') }, [stale.site]: { ...stale, source_missing: 'src/name_node.cc was deleted since.' } };
   const branch = (taken) => [{ function: 'blockstore::NameNodeStub::ReportBlocks', line: 7, condition: 'reply.has_value()', taken }];
   const found = { cycles_total: 2, cycles: [loops, longer], sites, gain: loops.gain, reason: 'stayed', explanation: 'it stayed in soak trials after a short trigger, and did not come without', story: 'a delay causes an error; the error makes more work',
-    situations: [{}, { occurred: { workload: many, callers: ['blockstore::DataNode::SendReport'], branches: branch(false) }, injected: { workload: throttled, callers: ['blockstore::DataNode::Heartbeat'], branches: branch(true) }, doubtful: 'the nearest callers differ' }],
+    situations: [{}, { occurred: { workload: many, callers: ['blockstore::DataNode::SendReport'], branches: branch(false) }, injected: { workload: throttled, callers: ['blockstore::DataNode::Heartbeat'], branches: branch(true) } }],
     refused: [{ fault: error, occurred_in: many, injected_in: 'KnownNodes.TakeBlocksInTurn', because: ['options.replication == 1', 'options.replication >= 3'] }] };
   const row = (id, rank, verdict, cycle, more) => ({ id, fingerprint: cycle.fingerprint, verdict, rank, story: found.story, faults: cycle.faults, workloads: [many, throttled], ...more });
   const { log, ...proof } = soak();

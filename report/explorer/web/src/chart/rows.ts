@@ -21,14 +21,13 @@ export interface Row {
 export interface Group {
   name: Phrase;
   detail?: string;
-  hitBy?: string;  // The faults whose victim this member was,
+  hitBy?: string;  // The faults whose victim this node was,
   hits?: Span[];   // and when.
   rows: Row[];
 }
 
 const mostPoints = 300;
 const kilobytesPerCount = 1.024;
-const goodput = 'Goodput';
 
 export function spansOfTimeline(timeline: Timeline): { whole: Span; trigger: Span } {
   const [begin = 0, end = 0] = timeline.trigger, seconds = timeline.window_ms / 1000;
@@ -46,7 +45,7 @@ function pointsOf(timeline: Timeline, values: number[]): Points {
   return points;
 }
 
-// The rate of a delay point is the work that it does.
+// The rate of a delay site is the work that it does.
 const nameOfRate = (fault: Fault): Phrase =>
   (fault.kind === 'delay' && !fault.activity ? ['Work in ', { code: nameOf(fault) }] : capital(phraseOf(fault)));
 
@@ -58,25 +57,25 @@ export function groupsOfTimeline(timeline: Timeline, faultOf: (site: string) => 
     const scale = inBytes ? kilobytesPerCount : 1, values = counts.map((count) => scale * count);
     const { before, after } = measured.find((one) => one.site === site && one.value === value) ?? riseOf(timeline, counts);
     return {
-      name: site === null ? [goodput] : fault ? nameOfRate(fault) : [`Site ${site}`],
+      name: site === null ? ['Health'] : fault ? nameOfRate(fault) : [`Site ${site}`],
       detail: fault && placeOf(fault),
       rows: [{ unit: `${unit}per second`, trial: pointsOf(timeline, values), control: [], lasting: site !== null, summary: rise(scale * before, scale * after, unit) }],
     };
   });
 }
 
-// `service` is what clients saw. A member is a lane with a log. `event` names the fault of a trial that stored no list of faults.
-export function groupsOfLanes(lanes: Lanes, event: string): { service: Group[]; members: Group[]; faults: Span[] } {
+// `service` is what clients saw. A node is a lane with a log. `event` names the fault of a trial that stored no list of faults.
+export function groupsOfLanes(lanes: Lanes, event: string): { service: Group[]; nodes: Group[]; faults: Span[] } {
   const several = (lanes.faults?.length ?? 0) > 1 ? lanes.faults : undefined;
   const faults = (several ?? [{ kind: event, victims: lanes.lanes.filter((lane) => lane.struck).map((lane) => lane.name), from_s: 0, to_s: lanes.trigger_s }])
     .map((fault) => ({ ...fault, from: fault.from_s, to: fault.to_s }));
   const ofService = lanes.lanes.filter((lane) => lane.log === undefined);
   const ofLoad = (lanes.load ?? []).map(({ name, lines }) => ({ name, lines: lines.map((line) => ({ ...line, punctual: true })) }));
-  const named = (lane: { name: string; lines: Row[] }): Group => ({ name: capital([lane.name === 'health' ? goodput : lane.name]), rows: lane.lines });
+  const named = (lane: { name: string; lines: Row[] }): Group => ({ name: capital([lane.name]), rows: lane.lines });
   return {
     faults,
     service: [...ofService.filter((lane) => lane.name === 'health'), ...ofLoad, ...ofService.filter((lane) => lane.name !== 'health')].map(named),
-    members: lanes.lanes.filter((lane) => lane.log !== undefined && (lane.lines.length > 0 || lane.struck)).map((lane) => {
+    nodes: lanes.lanes.filter((lane) => lane.log !== undefined && (lane.lines.length > 0 || lane.struck)).map((lane) => {
       const hits = faults.filter((fault) => fault.victims.includes(lane.name));
       return { name: [lane.name], detail: lane.roles?.join(', '), hits, hitBy: [...new Set(hits.map((fault) => fault.kind))].join(', '), rows: lane.lines };
     }),

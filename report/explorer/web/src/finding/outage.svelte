@@ -1,4 +1,4 @@
-<!-- What the knock-outs say about an outage: the line to fix beside the extra work, or what persists. -->
+<!-- What the ablations say about an outage: the line to fix beside the extra work, or what persists. -->
 <script lang="ts">
   import type { Account, Site, Soak } from '../api/answers';
   import Phrase from '../marks/phrase.svelte';

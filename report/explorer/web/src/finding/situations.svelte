@@ -32,7 +32,6 @@
     </div>
   {/each}
 </div>
-{#if meeting.doubtful}<p class="doubt">Doubtful: {meeting.doubtful}</p>{/if}
 
 <style>
   .sides { display: grid; grid-template-columns: 1fr 1fr; gap: 20px; }
@@ -40,5 +39,4 @@
   ul { margin-top: 4px; }
   li { padding: 1px 0; }
   .differs { box-shadow: -8px 0 var(--paper), -10px 0 var(--text); }
-  .doubt { margin-top: 8px; }
 </style>

@@ -1,4 +1,4 @@
-<!-- The trial of an outage over time: the goodput, the short trigger, and the rates that never came back. -->
+<!-- The trial of an outage over time: the health, the short trigger, and the rates that never came back. -->
 <script lang="ts">
   import type { Fault, Soak, Timeline } from '../api/answers';
   import { groupsOfTimeline, spansOfTimeline, type Measured } from '../chart/rows';

@@ -1,4 +1,4 @@
-<!-- Some faults by name; those beyond the first few when asked for. -->
+<!-- Further faults that keep occurring, by name, when asked for. -->
 <script lang="ts">
   import type { Fault } from '../api/answers';
   import Phrase from '../marks/phrase.svelte';
@@ -6,8 +6,8 @@
   import { capital, phraseOf } from '../words/phrases';
   import { plural } from '../words/units';
 
-  let { faults, skip }: { faults: (Fault | undefined)[]; skip: number } = $props();
-  const rest = $derived(faults.filter((fault) => fault !== undefined).slice(Math.max(0, skip)));
+  let { faults }: { faults: (Fault | undefined)[] } = $props();
+  const rest = $derived(faults.filter((fault) => fault !== undefined));
 </script>
 
 {#if rest.length > 0}

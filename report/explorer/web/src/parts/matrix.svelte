@@ -34,7 +34,7 @@
       {/each}
     </tbody>
   </table>
-  <p class="muted">These trials had no stress. Each cell has the downtime (below half of the usual goodput), and then the recovery time after the fault.{foreign ? '' : ' It links to its trials.'}</p>
+  <p class="muted">These trials had no stress. Each cell has the downtime (below half of the usual health), and then the recovery time after the fault.{foreign ? '' : ' It links to its trials.'}</p>
 {/if}
 
 <style>

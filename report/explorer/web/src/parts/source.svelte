@@ -55,8 +55,7 @@
   .source { min-width: 0; overflow: hidden; }
   figcaption { display: flex; align-items: center; gap: 8px; height: 30px; padding: 0 4px 0 12px; border-bottom: 1px solid var(--line); font: 11.5px var(--mono); }
   figcaption .cut { flex: 0 1 auto; }
-  figcaption button { margin-left: auto; }
-  figcaption button { height: 22px; font: 12px var(--sans); }
+  figcaption button { margin-left: auto; height: 22px; font: 12px var(--sans); }
   .lines { overflow-x: auto; padding: 6px 0; }
   table { border-collapse: collapse; min-width: 100%; font: 12px/1.55 var(--mono); }
   td { padding: 0; white-space: pre; }

@@ -137,7 +137,7 @@
         <header><h2>Reproduced in soak trials</h2><span class="muted">Soak <code>{soak.name}</code>{settings && `, ${settings}`}{soak.clock === 'simulated' ? ', in simulated time' : ''}</span></header>
         <div class="proof">
           <TippingPoint {soak} />
-          <FaultList faults={soak.persists.filter((site) => !drawn.some((one) => one.site === site)).map(siteFor)} skip={0} />
+          <FaultList faults={soak.persists.filter((site) => !drawn.some((one) => one.site === site)).map(siteFor)} />
           {#if soak.other_triggers?.length}
             <details><summary>{plural(soak.other_triggers.length, 'other trigger')} with the same outcome</summary>
               <ul>{#each soak.other_triggers as other, i (i)}<li><Phrase phrase={capital(triggerPhrase(other, other.site ? siteFor(other.site) : undefined))} /></li>{/each}</ul></details>

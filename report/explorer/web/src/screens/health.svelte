@@ -37,14 +37,14 @@
       {#if health.losses.length > 0}<Notices notices={health.losses} />{:else}<p class="muted">None.</p>{/if}
     </section>
     <section>
-      <h2>Fault points that were left out</h2>
+      <h2>Sites that were left out</h2>
       {#each health.exclusions as one (one.reason)}
         <details><summary><span class="number">{count(one.count)}</span> <Phrase phrase={marked(one.reason)} /></summary>
           <ul class="examples">{#each one.examples as site (site.site + site.kind)}<li><code>{placeOf(site)}</code> <code class="muted">{site.text}</code></li>{/each}</ul></details>
       {:else}<p class="muted">None was left out.</p>{/each}
     </section>
     {#if health.units?.length}
-      <section><h2>Files without fault points</h2><ul>{#each health.units as unit (unit.file)}<li><code>{unit.file}</code><span class="muted">{unit.reason}</span></li>{/each}</ul></section>
+      <section><h2>Files without sites</h2><ul>{#each health.units as unit (unit.file)}<li><code>{unit.file}</code><span class="muted">{unit.reason}</span></li>{/each}</ul></section>
     {/if}
   </article>
 {/if}

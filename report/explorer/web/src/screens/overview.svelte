@@ -38,7 +38,7 @@
     : `No metastable failure was found in ${overview?.project}`);
   const hasTests = $derived((overview?.done.workloads ?? 0) > 0);
   const basis = $derived(overview ? [
-    { name: 'Fault points', of: overview.done.sites, part: overview.done.sites_reached, text: 'reached by a test' },
+    { name: 'Sites', of: overview.done.sites, part: overview.done.sites_reached, text: 'reached by a test' },
     { name: 'Tests', of: overview.done.workloads, part: overview.done.workloads - overview.done.workloads_excluded, text: 'take part' },
   ] : []);
 

@@ -31,7 +31,7 @@
       {#if hasTests && !site.activity}<div>
         <h2>Reached by {plural(site.reached_by.length, 'test')}</h2>
         <ul>{#each site.reached_by.slice(0, mostTests) as one (one.workload)}<li><a class="cut" href={href('runs', { q: one.workload })}>{one.workload}</a><span class="muted">{rate(one.count)} times a run</span></li>
-          {:else}<li class="muted">No test reaches this fault point.</li>{/each}
+          {:else}<li class="muted">No test reaches this site.</li>{/each}
           {#if site.reached_by.length > mostTests}<li class="muted">and {count(site.reached_by.length - mostTests)} more</li>{/if}</ul>
       </div>{/if}
     </section>

@@ -16,7 +16,7 @@
   const trial = $derived(answer.value?.trials.find((one) => one.id === id));
   const faultOf = (site: string) => answer.value?.sites[site];
   const ends: Record<string, string> = {
-    recovered: 'and the system recovered', stayed: 'and the system did not recover', 'does not come back': 'and the system failed for good', undecided: 'and it was not decided', 'not made': 'and the trial was skipped',
+    recovered: 'and the system recovered', stayed: 'and the system did not recover', 'does not come back': 'and the system failed permanently', undecided: 'and it was not decided', 'not made': 'and the trial was skipped',
     void: 'and the trial is invalid', settled: 'and the system settled in another state', measured: 'as a measurement',
   };
   const roles: Record<string, string> = {
@@ -43,13 +43,13 @@
       {#if trial.clock === 'simulated'}<dt>Clock</dt><dd>It ran in simulated time{trial.simulated_ms && trial.real_ms ? `: ${span(trial.simulated_ms)} took ${span(trial.real_ms)}` : ''}.</dd>{/if}
       {#if trial.struck}<dt>Victims</dt><dd>{trial.struck.join(', ')}</dd>{/if}
       {#if trial.effect !== undefined}<dt>Effect</dt><dd>{trial.effect > 0 ? `The fault took effect: CSnake counted ${plural(trial.effect, 'affected server, reset or blocked call', 'affected servers, resets or blocked calls')}.` : 'The fault had no effect.'}</dd>{/if}
-      {#if trial.unavailable_ms !== undefined && !isProbe(trial)}<dt>Downtime</dt><dd>{trial.unavailable_ms > 0 ? `${span(trial.unavailable_ms)} with less than half of the usual goodput` : 'none'}</dd>{/if}
+      {#if trial.unavailable_ms !== undefined && !isProbe(trial)}<dt>Downtime</dt><dd>{trial.unavailable_ms > 0 ? `${span(trial.unavailable_ms)} with less than half of the usual health` : 'none'}</dd>{/if}
       {#if trial.bore}<dt>Sustained</dt><dd>{trial.bore}</dd>{/if}
       {#if trial.knocked_out?.length}
         <dt>Disabled</dt>
         <dd>{#each trial.knocked_out as fault, i (i)}<p><a href={href(`sites/${fault.site}`)}><Phrase phrase={capital(phraseOf(fault))} /></a> <span class="muted">{placeOf(fault)}</span> <code>{fault.text}</code></p>{/each}</dd>
       {/if}
-      {#if trial.health && !isProbe(trial)}<dt>Goodput</dt><dd>{rate(trial.health.before)} before, {rate(trial.health.after)} after{trial.health.back || trial.verify_failed ? '' : '; it did not recover'}</dd>{/if}
+      {#if trial.health && !isProbe(trial)}<dt>Health</dt><dd>{rate(trial.health.before)} before, {rate(trial.health.after)} after{trial.health.back || trial.verify_failed ? '' : '; it did not recover'}</dd>{/if}
       {#if trial.outcome === 'stayed' && !isProbe(trial)}<dt>Caution</dt><dd>A single trial may stay down by chance. Only a <a href={href('findings')}>finding</a> is confirmed by repeats and controls.</dd>{/if}
       {#if trial.slow}<dt>Slow recovery</dt><dd>It took longer than the longest timeout. Only a bound on the recovery fails it.</dd>{/if}
       {#if trial.suspicion}<dt>Suspicion</dt><dd>The service is back, but work keeps failing. Controls and longer trials decide whether that is a finding.</dd>{/if}
@@ -59,7 +59,7 @@
       {#if trial.note}<dt>Note</dt><dd class="note">{trial.note}</dd>{/if}
     </dl>
     <section><Lanes {trial} {faultOf} /></section>
-    <FaultList faults={(trial.persists ?? []).map(faultOf)} skip={0} />
+    <FaultList faults={(trial.persists ?? []).map(faultOf)} />
     {#if trial.output}<section><h2>End of its output</h2><!-- svelte-ignore a11y_no_noninteractive_tabindex --><pre class="card" tabindex="0">{trial.output}</pre></section>{/if}
   </article>
 {/if}

@@ -11,7 +11,7 @@ class LiveState {
   #written?: string;  // The triage file after the reader's own last change.
 
   constructor() {
-    if (isSaved || typeof EventSource === 'undefined') return;
+    if (isSaved) return;
     this.#listen();
     // A browser has six connections for all tabs of a host, so a tab that is hidden gives its stream back.
     document.addEventListener('visibilitychange', () => {

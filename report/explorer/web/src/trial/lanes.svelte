@@ -1,4 +1,4 @@
-<!-- A trial on one time axis: what clients saw, the rates that stayed raised, then each member. A click opens all logs at that moment. -->
+<!-- A trial on one time axis: what clients saw, the rates that stayed raised, then each node. A click opens all logs at that moment. -->
 <script lang="ts">
   import { api, type Fault, type Trial } from '../api/answers';
   import { groupsOfLanes, groupsOfTimeline, spansOfTimeline } from '../chart/rows';
@@ -15,10 +15,10 @@
   const timeline = $derived(isProbe(trial) || !trial.timeline?.rates.length ? undefined : trial.timeline);
   const chart = $derived.by(() => {
     if (lanes) {
-      const { service, members, faults } = groupsOfLanes(lanes, trial.trigger.event ?? 'the trigger');
+      const { service, nodes, faults } = groupsOfLanes(lanes, trial.trigger.event ?? 'the trigger');
       const rates = timeline?.rates.filter(({ site }) => site !== null && trial.persists?.includes(site)) ?? [];
       const lasting = timeline ? groupsOfTimeline({ ...timeline, rates }, faultOf) : [];
-      return { groups: [...service, ...lasting, ...members], faults, whole: { from: Math.floor(lanes.from_s), to: Math.max(1, Math.ceil(lanes.to_s)) } };
+      return { groups: [...service, ...lasting, ...nodes], faults, whole: { from: Math.floor(lanes.from_s), to: Math.max(1, Math.ceil(lanes.to_s)) } };
     }
     if (!timeline) return undefined;
     const { whole, trigger } = spansOfTimeline(timeline);

@@ -35,12 +35,12 @@ export const outcomeOf = (trial: Trial): string =>
   (trial.void ? 'void' : isProbe(trial) && trial.outcome !== 'not made' ? 'measured' : trial.settled ? 'settled' : trial.outcome);
 
 // The values of the JSON in the words of the manual. Other values are their own words.
-const outcomeWords: Record<string, string> = { stayed: 'did not recover', 'does not come back': 'failed for good', 'not made': 'skipped', void: 'invalid' };
+const outcomeWords: Record<string, string> = { stayed: 'did not recover', 'does not come back': 'failed permanently', 'not made': 'skipped', void: 'invalid' };
 const phaseWords: Record<string, string> = {
   sweep: 'exploration', bisect: 'search for the threshold', larger: 'larger size', 'knock-out': 'ablation', 'long watch': 'long observation',
 };
 export const outcomeText = (trial: Trial): string =>
-  (trial.verify_failed ? 'data lost or wrong' : trial.suspicion && outcomeOf(trial) === 'recovered' ? 'goodput is back, but errors continue' : outcomeWords[outcomeOf(trial)] ?? outcomeOf(trial));
+  (trial.verify_failed ? 'data lost or wrong' : trial.suspicion && outcomeOf(trial) === 'recovered' ? 'health is back, but errors continue' : outcomeWords[outcomeOf(trial)] ?? outcomeOf(trial));
 export const phaseText = (trial: Trial): string => phaseWords[trial.role] ?? trial.role;
 
 export const healthText = ({ health }: Trial): string => (health ? `${rate(health.before)} → ${rate(health.after)}` : '');
