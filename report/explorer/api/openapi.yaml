@@ -566,7 +566,7 @@ components:
             properties: {function: {type: string}, line: {type: integer}, condition: {type: string}, taken: {type: boolean}}
     Meeting:
       type: object
-      properties: {occurred: {$ref: "#/components/schemas/Situation"}, injected: {$ref: "#/components/schemas/Situation"}}
+      properties: {occurred: {$ref: "#/components/schemas/Situation"}, injected: {$ref: "#/components/schemas/Situation"}, doubtful: {type: string, description: Why the link is doubtful}}
     Refusal:
       type: object
       required: [fault, because]

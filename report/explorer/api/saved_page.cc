@@ -31,7 +31,7 @@ model::Result<std::string> SavedPage(std::string_view page, const Snapshot& snap
   if (place == std::string_view::npos)
     return model::Fail(model::Code::kUnavailable,
                        "this csnake was built without the explorer's page, so there is nothing to save: install Node "
-                       "18 or later and build again with ./dev build");
+                       "26 or later and build again with ./dev build");
   std::string answers;
   const auto add = [&](const std::string& address, const Value& answer) {
     answers += (answers.empty() ? "{" : ",\n") + ForHtml(address) + ":" + ForHtml(answer);

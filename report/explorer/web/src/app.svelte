@@ -22,7 +22,7 @@
 
   const places = [
     { path: '', word: 'Overview', key: 'o' }, { path: 'findings', word: 'Findings', key: 'f' }, { path: 'map', word: 'Map', key: 'm' },
-    { path: 'runs', word: 'Runs', key: 'r' }, { path: 'health', word: 'Health', key: 'h' }, { path: 'compare', word: 'Compare', key: 'c' },
+    { path: 'runs', word: 'Runs', key: 'r' }, { path: 'health', word: 'Left out', key: 'h' }, { path: 'compare', word: 'Compare', key: 'c' },
   ];
   const overview = answerOf(api.overview);
   const [place, id] = $derived([route.path[0] ?? '', route.path[1]]);

@@ -30,7 +30,7 @@ const redraws = async (page, keys) => {
 
 // Screen, and of each group of its help what the keys do.
 const everywhere = {
-  Overview: goes('#/'), Findings: goes('#/findings'), Map: goes('#/map'), Runs: goes('#/runs'), Health: goes('#/health'), Compare: goes('#/compare'),
+  Overview: goes('#/'), Findings: goes('#/findings'), Map: goes('#/map'), Runs: goes('#/runs'), 'Left out': goes('#/health'), Compare: goes('#/compare'),
   'Show new results': async (page, keys, server) => {
     server.answers['/api/overview'].verdicts.confirmed = 7;
     server.publish({ running: false, version: '2' });

@@ -116,7 +116,7 @@
           {/snippet}
         </VirtualList>
       {:else if all.length > 0}<p class="problem">No finding fits. <button onclick={() => route.adjust({})}>Show all {all.length}</button></p>
-      {:else}<p class="problem">Nothing found so far. <code>csnake run</code> looks further; <a href={href('health')}>Health</a> lists what was left out.</p>{/if}
+      {:else}<p class="problem">Nothing found so far. <code>csnake run</code> looks further; <a href={href('health')}>Left out</a> lists what was left out.</p>{/if}
     </section>
   </div>
   <dialog bind:this={dialog} onclose={() => { deciding = false; }} aria-label="Decide">
