@@ -263,7 +263,7 @@ Result<Names> ForgetStale(const Stale& stale, const config::Config& config, stor
   }
   if (auto good = ForgetRuns(tests, campaign, sink); !good) return std::unexpected(good.error());
   const auto is_of_changed_test = [&](const model::Trial& trial) {
-    const auto held = model::HeldTestOf(trial.setup);
+    const auto& held = trial.setup.held;
     return held && (stale.tests || tests.contains(held->test));
   };
   if (stale.tests || !tests.empty())

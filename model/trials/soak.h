@@ -15,6 +15,7 @@
 #include "model/trials/condition.h"
 #include "model/trials/held_test.h"
 #include "model/trials/margin.h"
+#include "model/trials/own_clocks.h"
 #include "model/trials/size_check.h"
 #include "model/trials/window.h"
 
@@ -267,6 +268,7 @@ struct Trial {
   std::string unready = {};     // kStayed: a server that runs, and has not become ready again.
   bool has_page_cache = false;  // Its slowed disk had one.
   Verification verified = {};
+  OwnClocks own_clocks = {};
 
   bool operator==(const Trial&) const = default;
 };

@@ -140,6 +140,7 @@ struct TrialRecord {
   std::vector<FaultSpan> faults = {};
   bool lacks_process = false;  // `not_made` says that the soak lacks the process that the stress names.
   std::string unready = {};    // A server that runs and is not ready, at the last look.
+  OwnClocks own_clocks = {};
 
   bool operator==(const TrialRecord&) const = default;
 };

@@ -7,7 +7,6 @@
 #include "config/soaks/schedule.h"
 #include "config/soaks/victims.h"
 #include "runner/intercept/keeper/mapped_code.h"
-#include "runner/intercept/keeper/own_clocks.h"
 #include "runner/intercept/keeper/preload.h"
 #include "runner/process/process.h"
 #include "runner/process/process_tree.h"
@@ -75,7 +74,7 @@ class RunningSoak : public Soak {
         counts_(parts_.directory->path() + "/spool", store::LiveCounts::Ended::kDelete),
         starts_(parts_.directory->path() + "/spool"),
         code_(config.root, parts_.directory->path(), parts_.commands.simulated() != nullptr),
-        own_clock_ending_(config.clock == "simulated" ? kOwnClockAdvice : kOwnClockCheck),
+        insists_on_simulated_(config.clock == "simulated"),
         servers_(parts_.commands, parts_.activity, tree_),
         events_(config.root, parts_.commands.OfSystem({}, nullptr, "output"), soak.timeouts, tree_, starts_),
         load_(parts_.command, parts_.commands, tree_),
@@ -285,8 +284,10 @@ class RunningSoak : public Soak {
     }
     state.pressure = pressure_;
     if (simulated == nullptr) return;
-    for (const std::vector<std::string>& clocks : {code_.own_clocks(), simulated->RealTimers()})
-      for (const std::string& clock : clocks) state.remarks.push_back(clock + std::string(own_clock_ending_));
+    state.own_clocks = {code_.own_clocks(), insists_on_simulated_};
+    state.own_clocks.suspects.append_range(simulated->RealTimers());
+    for (const std::string& suspect : state.own_clocks.suspects)
+      state.remarks.push_back(state.own_clocks.RemarkOn(suspect));
   }
 
   Parts parts_;  // The directory goes last.
@@ -294,7 +295,7 @@ class RunningSoak : public Soak {
   store::LiveCounts counts_;
   Starts starts_;
   MappedCode code_;
-  std::string_view own_clock_ending_;
+  bool insists_on_simulated_;
   // The system ends from the last of these to the first.
   SoakServers servers_;
   SoakEvents events_;

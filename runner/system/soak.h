@@ -71,6 +71,7 @@ struct SoakState {
   // as "bin/server keeps real time, because it is linked statically". Nothing that such a system does can be judged.
   // For a process with hooks it comes with the first look, for others and for io_uring within seconds. It stays.
   std::string keeps_real_time = {};
+  model::OwnClocks own_clocks = {};  // `remarks` has them too.
   // These are set in any soak, too.
   bool event_has_hooks = false;  // The command that still runs has a process with hooks: it may have joined the system.
   std::string event_failure =

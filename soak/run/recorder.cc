@@ -135,6 +135,7 @@ class Recording {
     if (!state.event_failure.empty()) return Fail(Code::kUnavailable, state.event_failure);
     for (const std::string& remark : state.remarks) Remark(remark);
     record_.spoiled = state.spoiled;
+    if (!state.own_clocks.suspects.empty()) record_.own_clocks = state.own_clocks;
     if (!state.event_runs && event_.incomplete.empty()) record_.unfinished.clear();
     if (!state.shared_file.empty())
       record_.shared = "systems that run at once share the file " + state.shared_file + "; put it into {dir}";

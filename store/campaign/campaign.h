@@ -42,10 +42,9 @@ struct Meta {
   uint64_t seed = 0;
   int64_t created_s = 0;  // Unix time.
   uint64_t config_hash = 0;
-  std::vector<Binary> binaries = {};           // Sorted by path.
-  int64_t wall_ms = 0;                         // Time spent on runs.
-  std::string revision = {};                   // The git commit that the binaries were built from; empty: not known.
-  std::map<std::string, uint64_t> soaks = {};  // By name: hash of the command to which its trials belong.
+  std::vector<Binary> binaries = {};  // Sorted by path.
+  int64_t wall_ms = 0;                // Time spent on runs.
+  std::string revision = {};          // The git commit that the binaries were built from; empty: not known.
 
   bool operator==(const Meta&) const = default;
 };

@@ -249,7 +249,6 @@ static void Copy(Copying& io, Meta& value, schema::Meta& stored) {
   CSNAKE_FIELD(binaries);
   CSNAKE_FIELD(wall_ms);
   CSNAKE_FIELD(revision);
-  CSNAKE_FIELD(soaks);
   stored.set_version(kVersion);
 }
 

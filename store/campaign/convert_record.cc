@@ -142,6 +142,7 @@ static void Copy(Copying& io, model::TrialRecord& value, schema::TrialRecord& st
   CSNAKE_FIELD(faults);
   CSNAKE_FIELD(unready);
   CSNAKE_FIELD(has_page_cache);
+  CSNAKE_FIELD(own_clocks);
   CSNAKE_FIELD_AS(verify_failed, value.verified.failed);
   CSNAKE_FIELD_AS(verify_note, value.verified.note);
   CSNAKE_FIELD(lacks_process);

@@ -104,6 +104,7 @@ static void Copy(Copying& io, model::Trial& value, schema::Trial& stored) {
   CSNAKE_FIELD(grows);
   CSNAKE_FIELD(unready);
   CSNAKE_FIELD(has_page_cache);
+  CSNAKE_FIELD(own_clocks);
   CSNAKE_FIELD_AS(verify_failed, value.verified.failed);
   CSNAKE_FIELD_AS(verify_note, value.verified.note);
   io.Require(ToName(value.outcome) != "unknown" && IsKnown(value.role, value.clock) &&

@@ -10,6 +10,8 @@
 #include "store/programs/elf_file.h"
 #include "store/programs/libtool.h"
 #include "store/programs/loader_search.h"
+#include "store/upgrade/catalogue.h"
+#include "store/upgrade/spool.h"
 
 namespace csnake::store {
 namespace {
@@ -19,7 +21,6 @@ using model::Fail;
 using model::Result;
 
 constexpr std::string_view kSection = "csnake_info";
-constexpr std::string_view kOldSymbol = "csnake_unregister";  // Only the runtime that writes spool 3 has it.
 
 template <typename Part>
 Result<void> Merge(Result<Part> part, Part& whole) {
@@ -30,9 +31,10 @@ Result<void> Merge(Result<Part> part, Part& whole) {
 
 Result<void> MergeTexts(std::string_view bytes, Module& module) {
   while (!bytes.empty()) {
-    const std::string_view text = bytes.substr(0, bytes.find('\0'));
-    bytes.remove_prefix(std::min(text.size() + 1, bytes.size()));
-    if (text.empty()) continue;
+    const std::string_view stored = bytes.substr(0, bytes.find('\0'));
+    bytes.remove_prefix(std::min(stored.size() + 1, bytes.size()));
+    if (stored.empty()) continue;
+    const std::string text = UpgradeCatalogue(stored);
     if (auto good = model::IsAcross(text) ? Merge(model::DecodeAcross(text), module.across)
                                           : Merge(model::DecodeCatalogue(text), module.catalogue);
         !good)
@@ -51,7 +53,7 @@ Result<Module> ReadModule(const std::string& path) {
   if (!file->HasSection(kSection)) return Fail(Code::kNothingToTest, path + " has no instrumented site" + remedy);
   Module module{path, {}, {}};
   for (const ElfSection& section : file->sections) {
-    if (section.name == ".dynstr" && section.bytes.contains(kOldSymbol)) module.old_wrappers = true;
+    if (section.name == ".dynstr" && NamesOldRuntime(section.bytes)) module.old_wrappers = true;
     if (section.name != kSection) continue;
     if (auto good = MergeTexts(section.bytes, module); !good) return std::unexpected(good.error());
   }

@@ -20,6 +20,7 @@ using model::TrialRole;
 constexpr int64_t kOneSecondNs = 1'000'000'000;
 constexpr int kFirstBisection = 1000;  // Of `repeat`. Fresh trials with an odd one are controls.
 constexpr double kHealthFell = 1.5;    // The last third has less than the usual low divided by this.
+constexpr std::string_view kClocksDiffer = "a trial differs between the two clocks: ";
 
 bool HasRole(const auto& trial, TrialRole role) { return trial.role() == std::to_underlying(role); }
 bool EndedAs(const schema::Trial& trial, Outcome outcome) { return trial.outcome() == std::to_underlying(outcome); }
@@ -133,6 +134,18 @@ void AddWindow(schema::TrialRecord& record) {
   if (record.lost_with_age() > 0) SetSteadyDips(record.lost_with_age(), *record.mutable_usual_dips());
 }
 
+// The remarks were all that told of such clocks.
+void AddOwnClocks(auto& trial) {
+  schema::OwnClocks& clocks = *trial.mutable_own_clocks();
+  for (const std::string& remark : trial.remarks()) {
+    if (const size_t at = remark.find(kClocksDiffer); at != std::string::npos) clocks.set_difference(remark.substr(at));
+    const size_t end = remark.rfind(", which stays real; ");
+    if (end == std::string::npos) continue;
+    clocks.add_suspects(remark.substr(0, end));
+    clocks.set_is_unchecked(remark.ends_with("pass --clock real"));
+  }
+}
+
 }  // namespace
 
 void Upgrade(schema::Trial& trial) {
@@ -144,6 +157,7 @@ void Upgrade(schema::Trial& trial) {
     trial.set_watched_ns(TimesFactor(trial.watched_ns(), factor));
   }
   if (!trial.has_window()) AddWindow(trial);
+  if (!trial.has_own_clocks()) AddOwnClocks(trial);
 }
 
 void Upgrade(schema::TrialRecord& record) {
@@ -154,6 +168,10 @@ void Upgrade(schema::TrialRecord& record) {
     record.set_before_ns(TimesFactor(record.before_ns(), factor));
   }
   if (!record.has_window()) AddWindow(record);
+  if (record.has_own_clocks()) return;
+  AddOwnClocks(record);
+  if (record.needs_real_time().starts_with(kClocksDiffer))
+    record.mutable_own_clocks()->set_difference(record.needs_real_time());
 }
 
 }  // namespace csnake::store

@@ -113,7 +113,7 @@ class Watch {
     state_ = *std::move(state);
     remarks_.insert(state_.remarks.begin(), state_.remarks.end());
     if (!state_.event_failure.empty()) event_failure_ = state_.event_failure;
-    if (!state_.keeps_real_time.empty()) return Fail(Code::kUnavailable, state_.keeps_real_time);
+    if (!state_.keeps_real_time.empty()) return Fail(model::Cause::kKeepsRealTime, state_.keeps_real_time);
     if (!state_.running) return Fail(Code::kUnavailable, "its command ended by itself (" + state_.ending + ")");
     return {};
   }
@@ -499,6 +499,7 @@ Result<Tried> TryOn(model::Clock clock, const config::Config& config, const conf
     Tried failed{Tried::End::kFailed,
                  (late ? "it did not start in time (--wait): " + longer + "\n" : "") + system.error().message};
     failed.ends_campaign = EndsCampaign(system.error());
+    if (system.error().cause == model::Cause::kKeepsRealTime) failed.needs_real_time = WhyRealTime(system.error());
     return failed;
   }
   Tried tried{.start_ns = nanoseconds(Clock::now() - begin).count()};
@@ -510,6 +511,7 @@ Result<Tried> TryOn(model::Clock clock, const config::Config& config, const conf
   if (good.error().code == Code::kInterrupted) return std::unexpected(good.error());
   if (tried.end == Tried::End::kMeasured) tried.end = Tried::End::kFailed;
   tried.problem = good.error().message;
+  if (good.error().cause == model::Cause::kKeepsRealTime) tried.needs_real_time = WhyRealTime(good.error());
   tried.ends_campaign = EndsCampaign(good.error());
   if (tried.problem.contains("(--wait)")) tried.problem += "\nIf it only needs more time: " + longer;
   if (tried.end == Tried::End::kFailed && soak.servers.empty() && project.binaries.empty() &&

@@ -5,15 +5,8 @@
 #pragma once
 
 #include <string>
-#include <string_view>
-
-#include "model/trials/own_clock.h"
 
 namespace csnake::runner {
-
-// A remark on such a clock ends with the first, or with the second if run.clock insists on simulated time.
-using model::kOwnClockCheck;
-inline constexpr std::string_view kOwnClockAdvice = ", which stays real; if its timeouts use that, pass --clock real";
 
 // As "NAME may read the cycle counter (rdtsc)"; empty for most files.
 // Threads: any, at once. Cost: the first call for a file reads it.

@@ -28,8 +28,6 @@ std::string WhyPastTheLibrary(const std::string& program);
 // of the soak that has started it, as "the setup of server a".
 std::string KeepsRealTime(const std::string& program, const std::string& root, const std::string& reason,
                           const std::string& part = "");
-// Whether a message is such a sentence.
-inline bool TellsOfRealTime(std::string_view message) { return message.contains(" keeps real time, because "); }
 
 // A clause as above. It is empty for a process whose calls reach the library of runner/intercept/activity/.
 std::string WhyNoActivity(pid_t pid);

@@ -68,6 +68,12 @@ void Copy(Copying& io, model::Window& value, schema::Window& stored) {
   io.Require(std::min({value.calm_ns, value.patience_ns, value.horizon_ns}) >= 0);
 }
 
+void Copy(Copying& io, model::OwnClocks& value, schema::OwnClocks& stored) {
+  CSNAKE_FIELD(suspects);
+  CSNAKE_FIELD(is_unchecked);
+  CSNAKE_FIELD(difference);
+}
+
 static void Copy(Copying& io, model::Dips::Losses& losses, google::protobuf::RepeatedField<double>& stored) {
   if (io.writes) return stored.Assign(losses.begin(), losses.end());
   io.Require(stored.size() == model::kDipScales);

@@ -11,6 +11,7 @@ void Copy(Copying& io, model::SoakSetup& value, schema::SoakSetup& stored);
 void Copy(Copying& io, model::Trigger& value, schema::Trigger& stored);
 void Copy(Copying& io, model::LogLine& value, schema::LogLine& stored);
 void Copy(Copying& io, model::Window& value, schema::Window& stored);
+void Copy(Copying& io, model::OwnClocks& value, schema::OwnClocks& stored);
 void Copy(Copying& io, model::Dips& value, schema::Dips& stored);
 
 inline bool IsKnown(model::TrialRole role, model::Clock clock) {

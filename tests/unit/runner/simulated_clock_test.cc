@@ -432,7 +432,9 @@ TEST_F(Simulated, TheProgramBehindAScriptIsNotedAndItsOwnClocksAreNamed) {
   Watch(3 * kSecond);
   EXPECT_EQ(state_.keeps_real_time, "");
   ASSERT_EQ(state_.remarks.size(), 2U);
-  EXPECT_TRUE(state_.remarks[1].contains("TCP_USER_TIMEOUT") && state_.remarks[1].ends_with(kOwnClockCheck));
+  EXPECT_TRUE(state_.remarks[1].contains("TCP_USER_TIMEOUT") &&
+              state_.remarks[1].ends_with("one trial in both clocks"));
+  EXPECT_EQ(state_.own_clocks.suspects.size(), 2U);
   EXPECT_TRUE(state_.remarks[0].starts_with("simulated_cases may read the clock of the vDSO")) << state_.remarks[0];
 #ifdef __x86_64__
   EXPECT_TRUE(state_.remarks[0].contains("rdtsc"));

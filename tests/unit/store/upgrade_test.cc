@@ -54,6 +54,14 @@ TEST(Upgrade, FasterClocksBecomeAScaleAndLengthsAreThoseThatTheSystemSaw) {
   EXPECT_EQ(upgraded.outcome, model::Outcome::kStayed);
 }
 
+TEST(Upgrade, RemarksOnClocksBecomeTheirFields) {
+  model::Trial trial = Stayed();
+  trial.remarks = {"db may read rdtsc, which stays real; if its timeouts use that, pass --clock real",
+                   "it was made in real time: a trial differs between the two clocks: so"};
+  EXPECT_EQ(Aged(trial, [](schema::Trial& stored) { stored.clear_own_clocks(); }).own_clocks,
+            (model::OwnClocks{{"db may read rdtsc"}, true, "a trial differs between the two clocks: so"}));
+}
+
 TEST(Upgrade, TheSettingsOfAHeldTestBecomeItsFields) {
   model::Trial trial = Stayed();
   trial.setup = {"held test",
