@@ -12,7 +12,7 @@
 
 namespace csnake::runner {
 
-// Whether the run has no observation because its recording was lost. A test that reaches no fault point lost nothing.
+// Whether the run has no observation because its recording was lost. A test that reaches no site lost nothing.
 bool RecordedNothing(const model::Run& run);
 
 // The error that ends a campaign when `run` recorded nothing again and again. It names the test and the losses.

@@ -5,7 +5,7 @@
 namespace csnake::stitcher {
 namespace {
 
-// The timeout of a library call or of an exception's cause has no fault point of its own.
+// The timeout of a library call or of an exception's cause has no site of its own.
 bool MayNoticeSlowness(const model::Catalogue& catalogue, const model::Fault& fault) {
   using enum model::Checks;
   if (fault.kind == model::Kind::kLibraryError || fault.kind == model::Kind::kThrow) return true;

@@ -34,7 +34,7 @@ void Add(const Trigger& kind, const std::string& victim, const Kinds& named, Soa
   (named || kind.automatic == Automatic::kRequired ? soak.events : soak.searched_events).push_back(std::move(event));
 }
 
-// Roles say how equal members differ, so one more member stands for the rest. The first often begins as the leader.
+// Roles say how equal nodes differ, so one more node stands for the rest. The first often begins as the leader.
 bool StandsBack(const Soak& soak, const Server& server) {
   const auto from_last = std::views::reverse(soak.servers);
   return !soak.roles.empty() && !server.group.empty() &&

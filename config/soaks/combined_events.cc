@@ -15,8 +15,8 @@ int64_t EndNs(const SoakEvent& fault) { return fault.begin_ns + fault.length_ns;
 bool ShareVictim(const Soak& soak, const SoakEvent& earlier, const SoakEvent& later) {
   if (!earlier.of_server || !later.of_server) return earlier.victims == later.victims && earlier.match == later.match;
   if (!RolesIn(soak, earlier).empty() || !RolesIn(soak, later).empty()) return false;
-  const std::vector<std::string> members = MembersOf(soak, earlier.victims);
-  return std::ranges::find_first_of(members, MembersOf(soak, later.victims)) != members.end();
+  const std::vector<std::string> members = NodesOf(soak, earlier.victims);
+  return std::ranges::find_first_of(members, NodesOf(soak, later.victims)) != members.end();
 }
 
 // Empty if the two faults can be in one event.

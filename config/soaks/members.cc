@@ -81,7 +81,7 @@ Members::Members(const Config& config, const Node& soak) : config_(config), soak
 
 void Members::ReadGroup(const Node& entry) {
   const Node count = entry["count"], first = entry["first"], name = entry["name"];
-  if (first && !count) Complain(first, "servers: first: only an entry with a `count` has a first member");
+  if (first && !count) Complain(first, "servers: first: only an entry with a `count` has a first node");
   if (!count) return;
   const std::string& text = count.Scalar();
   size_t number = 0;
@@ -90,10 +90,9 @@ void Members::ReadGroup(const Node& entry) {
     Complain(count, "servers: count: expected a whole number from 1 to " + std::to_string(input::kServersMax) +
                         (count.IsScalar() ? ", not \"" + input::Excerpt(text) + "\"" : ""));
   if (!IsName(name.Scalar()))
-    Complain(name ? name : entry,
-             "servers: an entry with a `count` needs a plain name: with m, its members are m1, m2");
+    Complain(name ? name : entry, "servers: an entry with a `count` needs a plain name: with m, its nodes are m1, m2");
   if (first && !first.IsMap())
-    Complain(first, "servers: first: expected the keys in which the first member differs, such as {setup: [init]}");
+    Complain(first, "servers: first: expected the keys in which the first node differs, such as {setup: [init]}");
   for (const std::string key : {"name", "count", "first"})
     if (first[key]) Complain(first[key], "servers: first: `" + key + "` belongs to the whole group");
   counts_[name.Scalar()] = number;
@@ -110,7 +109,7 @@ void Members::CheckNames() {
   for (const std::string key : {"vary", "scales"})
     for (const std::string_view name : kOwn)
       if (const Node setting = soak_[key][name])
-        Complain(setting, key + ": {" + std::string(name) + "} belongs to the members of a `count`; take another name");
+        Complain(setting, key + ": {" + std::string(name) + "} belongs to the nodes of a `count`; take another name");
 }
 
 Node Members::ServerOf(const Node& entry, const Member& member) {
@@ -128,7 +127,7 @@ Node Members::ServerOf(const Node& entry, const Member& member) {
   return MapAt(entry, std::move(keys));
 }
 
-// Of its own group a member waits for the one before it, and never for itself.
+// Of its own group a node waits for the one before it, and never for itself.
 std::vector<Node> Members::AfterOf(const Node& after, const Member& member) {
   std::vector<Node> names;
   for (const Node& item : after.IsScalar() ? std::span(&after, 1) : after.Items()) {
@@ -184,9 +183,9 @@ std::string Members::Filled(std::string_view text, const Member& member) {
     if (close == kNowhere)
       Complain(at_, "\"" + input::Excerpt(rest) + "\" lacks a closing brace");
     else if (is_list && member.is_listed)
-      Complain(at_, "\"" + input::Excerpt(rest) + "\" stands within another list of members");
+      Complain(at_, "\"" + input::Excerpt(rest) + "\" stands within another list of nodes");
     else if (!is_list && member.group.empty())
-      Complain(at_, std::string(own->first) + " belongs to a member, so it needs a server with a `count`, or a list: " +
+      Complain(at_, std::string(own->first) + " belongs to a node, so it needs a server with a `count`, or a list: " +
                         "{each:" + counts_.begin()->first + ":" + std::string(own->first) + "}");
     else
       filled.append(text.substr(done, open - done)).append(is_list ? ListIn(text, open, close) : own->second);
@@ -231,7 +230,7 @@ std::vector<std::string> Members::Listed(std::string_view group, std::string_vie
     Complain(at_, "no server with a `count` is named \"" + input::Excerpt(group) + "\"" + Suggestion(group, known));
     return all;
   }
-  if (text.empty()) Complain(at_, "a list of members needs a text: {each:GROUP:TEXT} or {all:GROUP:SEPARATOR:TEXT}");
+  if (text.empty()) Complain(at_, "a list of nodes needs a text: {each:GROUP:TEXT} or {all:GROUP:SEPARATOR:TEXT}");
   Spend(count->second * sizeof(Value));
   for (size_t index = 1; good_ && index <= count->second; ++index)
     all.push_back(Filled(text, {count->first, index, true}));
@@ -254,7 +253,7 @@ model::Result<void> Members::Complete(std::vector<Server>& servers) {
 void Members::Spend(size_t bytes) {
   bytes_ += bytes;
   if (bytes_ > input::kTextBytesMax)
-    Complain(at_, "the soak is too large with all its members; the limit is " +
+    Complain(at_, "the soak is too large with all its nodes; the limit is " +
                       std::to_string(input::kTextBytesMax / input::kMebibyte) + " MiB");
 }
 

@@ -1,6 +1,6 @@
-// config/soaks/members.h — equal members of a cluster, which csnake.yml writes once. Private to config/.
+// config/soaks/members.h — equal nodes of a cluster, which csnake.yml writes once. Private to config/.
 //
-//   a soak with {name: m, count: 3} => Members => the same soak as if m1, m2 and m3 were written out
+//   a soak with {name: m, count: 3} => Nodes => the same soak as if m1, m2 and m3 were written out
 //
 // Each value keeps its place in the file, so the readers of a soak need not know of groups. A soak without a `count`
 // stays as it is. docs/soaks.md#equal-members has the keys and placeholders.
@@ -28,7 +28,7 @@ class Members {
 
  private:
   struct Member {
-    std::string group = {};  // Empty: the text belongs to no member.
+    std::string group = {};  // Empty: the text belongs to no node.
     size_t index = 0;
     bool is_listed = false;  // By {each:...} or {all:...}.
 

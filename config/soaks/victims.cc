@@ -42,7 +42,7 @@ Words RolesIn(const Soak& soak, const SoakEvent& event) {
   return roles;
 }
 
-Words MembersOf(const Soak& soak, std::span<const std::string> words, const Holders& holders) {
+Words NodesOf(const Soak& soak, std::span<const std::string> words, const Holders& holders) {
   const bool is_majority = !words.empty() && Means(soak, words.front(), kMajority);
   if (is_majority || (!words.empty() && Means(soak, words.front(), kEach))) words = words.subspan(1);
   Words members;
@@ -51,7 +51,7 @@ Words MembersOf(const Soak& soak, std::span<const std::string> words, const Hold
   };
   if (words.empty()) std::ranges::for_each(soak.servers, add, &Server::name);
   for (const std::string& word : words) {
-    if (Means(soak, word, kLoad)) add(model::kLoadMember);
+    if (Means(soak, word, kLoad)) add(model::kLoadNode);
     if (const auto role = holders.find(word); role != holders.end()) std::ranges::for_each(role->second, add);
     for (const Server& server : soak.servers)
       if (word == server.name || word == server.group || Means(soak, word, kAll)) add(server.name);
@@ -62,10 +62,10 @@ Words MembersOf(const Soak& soak, std::span<const std::string> words, const Hold
 
 std::vector<disturb::Target> TargetsOf(const Soak& soak, const SoakEvent& event, const Holders& holders) {
   if (!event.of_server) return {{.victim = event.victims.empty() ? "" : event.victims.front(), .level = event.level}};
-  const Words victims = MembersOf(soak, event.victims, holders);
-  Words others = MembersOf(soak, event.to, holders);
+  const Words victims = NodesOf(soak, event.victims, holders);
+  Words others = NodesOf(soak, event.to, holders);
   if (event.to.empty()) {
-    others.emplace_back(model::kLoadMember);
+    others.emplace_back(model::kLoadNode);
     std::erase_if(others, [&](const std::string& one) { return std::ranges::count(victims, one) > 0; });
   }
   std::vector<disturb::Target> targets;
@@ -85,11 +85,11 @@ std::vector<SoakEvent> TurnsOf(const Soak& soak, const SoakEvent& event) {
   Holders later;  // A role is asked for when its turn has come.
   for (const std::string& role : RolesIn(soak, event)) later[role] = {role};
   std::vector<SoakEvent> turns;
-  for (const std::string& victim : MembersOf(soak, event.victims, later))
+  for (const std::string& victim : NodesOf(soak, event.victims, later))
     if (soak.roles.contains(victim) && KindOf(event).fate != disturb::Fate::kStaysAway)
       turns.emplace_back(event).victims = {std::string(kEach), victim};
     else
-      turns.emplace_back(event).victims = {victim == model::kLoadMember ? std::string(kLoad) : victim};
+      turns.emplace_back(event).victims = {victim == model::kLoadNode ? std::string(kLoad) : victim};
   return turns;
 }
 
@@ -100,12 +100,12 @@ std::string SoleVictimOf(const Soak& soak, const SoakEvent& event) {
 }
 
 std::string WhyNotAutomatic(const Soak& soak, const Server& server, const disturb::Trigger& kind) {
-  constexpr int kSparesOne = 3;  // Of so many equal members, the others are a majority.
+  constexpr int kSparesOne = 3;  // Of so many equal nodes, the others are a majority.
   if (kind.fate == disturb::Fate::kStaysAway &&
       (server.group.empty() || std::ranges::count(soak.servers, server.group, &Server::group) < kSparesOne))
-    return "only a `count` of 3 or more can spare a member";
+    return "only a `count` of 3 or more can spare a node";
   if (kind.fate != disturb::Fate::kLosesData || !server.replace.empty()) return "";
-  // One that starts after another can get its data from there, but an equal member may have to be announced first.
+  // One that starts after another can get its data from there, but an equal node may have to be announced first.
   if (server.after.empty() || !server.group.empty()) return "no `replace` says how it gets its data";
   return HasFolder(soak, server) ? "" : "it has no {dir}, so each restart is one";
 }

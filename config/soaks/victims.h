@@ -1,6 +1,6 @@
 // config/soaks/victims.h — whom an event strikes.
 //
-//   servers, the names of counted servers, roles, `all` and `load` => MembersOf() => members
+//   servers, the names of counted servers, roles, `all` and `load` => NodesOf() => nodes
 //
 // `majority` and `each` stand first, and choose among those that follow them, or else among all servers. A name in the
 // file goes before any of these words.
@@ -26,7 +26,7 @@ std::vector<std::string> RolesIn(const Soak& soak, const SoakEvent& event);
 
 using Holders = std::map<std::string, std::vector<std::string>>;  // By role.
 // Each once. A role without holders stands for nobody.
-std::vector<std::string> MembersOf(const Soak& soak, std::span<const std::string> words, const Holders& holders = {});
+std::vector<std::string> NodesOf(const Soak& soak, std::span<const std::string> words, const Holders& holders = {});
 std::vector<disturb::Target> TargetsOf(const Soak& soak, const SoakEvent& event, const Holders& holders = {});
 
 bool TakesTurns(const Soak& soak, const SoakEvent& event);  // Its victims begin with `each`.

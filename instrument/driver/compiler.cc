@@ -85,7 +85,7 @@ int Link(const std::string& self, const TargetCompiler& compiler, const CommandL
 int RunCompiler(const std::string& self, const TargetCompiler& compiler, const std::vector<std::string>& given) {
   const std::vector<std::string> arguments = WithoutDropped(given);
   const CommandLine command = Parse(WithoutDropped(ExpandResponseFiles(arguments)), compiler.cxx);
-  if (!command.left_alone.empty()) Say("note: compiled without fault points: " + command.left_alone);
+  if (!command.left_alone.empty()) Say("note: compiled without sites: " + command.left_alone);
   if (command.sources.empty() && command.links == Product::kNothing) return PassThrough(command, compiler, arguments);
   const bool files_apart = std::ranges::find(arguments, "--") != arguments.end();  // Nothing can be added behind them.
   if (command.sources.empty()) return Link(self, compiler, command, files_apart ? command.arguments : arguments);
@@ -95,7 +95,7 @@ int RunCompiler(const std::string& self, const TargetCompiler& compiler, const s
   if (!WriteCompileEntries(command, compiler.name())) return Complain("cannot write the file that -MJ names");
   const Scratch scratch;
   if (scratch.path().empty())
-    Say("note: compiled without fault points: there is no folder for temporary files; set TMPDIR to one");
+    Say("note: compiled without sites: there is no folder for temporary files; set TMPDIR to one");
   std::vector<std::string> objects;
   for (const Source& source : command.sources) {
     objects.push_back(ObjectFor(command, source, scratch.path()));

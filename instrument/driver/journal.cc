@@ -95,8 +95,8 @@ void NoteBareProgram(const CommandLine& command) {
   if (command.links != Product::kProgram || IsCheck(command) || LinkHasSites(command)) return;
   const auto project = ProjectFiles::Find(command.input);
   if (!project || project->file().empty() || MayBeCheck(command, *project)) return;
-  Say("note: " + ProductOf(command) + " has no fault points. If it should, check project.include in " +
-      project->file() + ", and build it from clean");
+  Say("note: " + ProductOf(command) + " has no sites. If it should, check project.include in " + project->file() +
+      ", and build it from clean");
 }
 
 }  // namespace

@@ -53,7 +53,7 @@ void NoteOpenMp(const model::Catalogue& catalogue) {
   for (const auto& [id, site] : catalogue.sites)
     if (site.excluded == kUnderOpenMp) loops.emplace(site.file, site.line);
   for (const auto& [file, line] : loops)
-    Say("note: the loop at " + file + ":" + std::to_string(line) + " is no fault point: " + kUnderOpenMp);
+    Say("note: the loop at " + file + ":" + std::to_string(line) + " is no site: " + kUnderOpenMp);
 }
 
 // Of the functions with hooks, those in which the place lies.
@@ -381,7 +381,7 @@ int SourceCompilation::ShowDiagnostics() const {
 }
 
 int SourceCompilation::Report(const std::string& what) const {
-  Say("note: " + path_ + " has fewer fault points than it could: " + what);
+  Say("note: " + path_ + " has fewer sites than it could: " + what);
   for (const auto& [number, reason] : left_out_) Say("note:   " + reason);
   if (Environment("CSNAKE_STRICT") != "1") return 0;
   Say("CSNAKE_STRICT=1 makes that an error; exclude the file in csnake.yml or unset it");

@@ -13,7 +13,7 @@
 namespace csnake::instrument {
 
 // The file whose place in the project decides what is done with the unit `source`. Among the unit and the sources that
-// it includes, that is the first which gets fault points, else the first which may hold test bodies, else the unit.
+// it includes, that is the first which gets sites, else the first which may hold test bodies, else the unit.
 // `arguments`: of the compiler, for the folders of included files.
 std::string DecidingFile(const std::string& source, const std::vector<std::string>& arguments,
                          const ProjectFiles& project);

@@ -1,4 +1,4 @@
-/* instrument/hooks/holds.c — knock-outs (page.h): a site does not take its outcome, or its timed wait is long, in any process. */
+/* instrument/hooks/holds.c — ablations (page.h): a site does not take its outcome, or its timed wait is long, in any process. */
 #include <fcntl.h>
 #include <stddef.h>
 #include <sys/socket.h>
@@ -14,7 +14,7 @@ enum { kNsPerSecond = 1000000000, kUsPerSecond = 1000000, kNsPerUs = 1000 };
 __thread unsigned csnake_awaited __attribute__((tls_model("initial-exec")));
 
 /* The places whose last call in this thread made a timed wait. Their branches are not forced, because what the wait
- * waited for is not there. The end of a knock-out tells its bits from those of an earlier one. */
+ * waited for is not there. The end of an ablation tells its bits from those of an earlier one. */
 static __thread unsigned waited;
 static __thread int64_t waited_in;
 

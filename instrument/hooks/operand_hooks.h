@@ -17,7 +17,7 @@
 extern "C" {
 #endif
 
-/* Whether a fault or a knock-out would give the site's condition the outcome `wanted` now. */
+/* Whether a fault or an ablation would give the site's condition the outcome `wanted` now. */
 int csnake_is_due_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen,
                            csnake_u64 taken, int wanted);
 /* Counts an outcome that must not be forced. */

@@ -20,12 +20,12 @@ csnake_i64 csnake_extra_outlined(csnake_site* site);
 csnake_i64 csnake_extra_for_callers_outlined(void);
 /* Returns the bit that it has added to csnake_awaited, or 0. */
 unsigned csnake_await_outlined(csnake_site* site);
-/* The knock-out began during the call, so the call's wait had its ordinary length. */
+/* The ablation began during the call, so the call's wait had its ordinary length. */
 void csnake_awaited_early(csnake_site* site);
 /* A later copy of a struct timespec or timeval, valid until this thread asks for the next one. */
 void* csnake_later_timespec(csnake_i64 extra_ns, const void* time);
 void* csnake_later_timeval(csnake_i64 extra_ns, const void* time);
-/* Waits for data as long as a knock-out lasts, if a receive from this socket would wait and then give up. */
+/* Waits for data as long as an ablation lasts, if a receive from this socket would wait and then give up. */
 void csnake_await_data(int file);
 
 #ifdef __cplusplus

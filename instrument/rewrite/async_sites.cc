@@ -1,5 +1,5 @@
 // Of FunctionRewriter: what an event loop tells a handler, which is that its timer has expired or that its operation has
-// failed. Both are detectors at the handler's entry (instrument/hooks/timer_hooks.h), and a knock-out returns there.
+// failed. Both are detectors at the handler's entry (instrument/hooks/timer_hooks.h), and an ablation returns there.
 //
 //   void OnLate(uv_timer_t*) { if (!csnake_expires(F, S, 0)) return; ...
 //   void OnRead(uv_stream_t*, ssize_t n) { const int g = csnake_given(F, S, n < 0); if (g < 0) return; if (g) n = -104; ...

@@ -63,7 +63,7 @@ bool OnlyGuardsSleep(const Stmt* owner) {
   return callee != nullptr && (IsSleep(callee) || (callee->hasBody(definition) && OnlyPaces(definition)));
 }
 
-// `leaves_with_error`: a branch that leaves with an error gives up, also when that error is no fault point.
+// `leaves_with_error`: a branch that leaves with an error gives up, also when that error is no site.
 // `only_paces`: it only decides when to sleep, log or tidy up, and so is no timeout.
 void AdjustReactions(Detector& detector, bool leaves_with_error, bool only_paces) {
   for (model::Role* role : {&detector.role, &detector.otherwise_role}) {

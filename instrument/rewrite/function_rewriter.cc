@@ -338,7 +338,7 @@ void FunctionRewriter::VisitCall(const clang::CallExpr* call) {
   if (!verdict) return;
   if (verdict->empty() && IsUnused(call)) verdict = "its value is not used";
   if (verdict->empty() && IsAllThatFunctionReturns(call))
-    verdict = "passed on as it is: the calls of this function are the fault points";
+    verdict = "passed on as it is: the calls of this function are the sites";
   if (!verdict->empty() && !IsWritten(call)) return;
   if (verdict->empty() && IsLogLevelTest(call)) verdict = kLogLevel;
   // The name of an arrow or dot call counts as its place: chains of calls share their beginning.

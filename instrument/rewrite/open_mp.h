@@ -4,6 +4,6 @@
 namespace csnake::instrument {
 
 inline constexpr const char* kUnderOpenMp =
-    "its OpenMP directive allows no hook there; the functions that it calls keep their fault points";
+    "its OpenMP directive allows no hook there; the functions that it calls keep their sites";
 
 }  // namespace csnake::instrument

@@ -36,7 +36,7 @@ Verdict ClassifyPredicate(const Scope& scope, const clang::CallExpr* call) {
   if (callee->getBuiltinID() != 0) return std::nullopt;  // __builtin_add_overflow has the place of its first call.
   if (llvm::isa<clang::CXXOperatorCallExpr>(call) || llvm::isa<clang::CXXConversionDecl>(callee)) return std::nullopt;
   if (callee->isConstexpr()) return "constexpr: its value does not depend on the run's state";
-  if (!LooksInView(scope, callee)) return "acts and reports success: its `return false` is the fault point";
+  if (!LooksInView(scope, callee)) return "acts and reports success: its `return false` is the site";
   if (LooksAtOneCharacter(callee)) return "looks at nothing but one character";
   const clang::FunctionDecl* definition = nullptr;
   if (callee->hasBody(definition) && AnswersAlike(definition)) return "depends only on constants or configuration";

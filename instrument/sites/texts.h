@@ -1,6 +1,6 @@
 // instrument/sites/texts.h — code that only produces text: tests of a log level, and switches that give a value its name.
 //
-// Such a place changes what people read and not what the program does, so it is no fault point. The decision rests on
+// Such a place changes what people read and not what the program does, so it is no site. The decision rests on
 // what the guarded code does; the names of functions and macros play no part.
 #pragma once
 

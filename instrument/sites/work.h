@@ -6,7 +6,7 @@
 
 namespace csnake::instrument {
 
-// The end of "It is a fault point because it ...". A plain loop needs no reason.
+// The end of "It is a site because it ...". A plain loop needs no reason.
 inline const char* BasisOf(model::Work work) {
   switch (work) {
     case model::Work::kLoop:

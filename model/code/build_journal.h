@@ -13,10 +13,10 @@ enum class BuildStep : char {
   kQuery = 'q',         // Nothing was compiled or linked: --version, -E.
   kProbe = 'p',         // A check of a configure step.
   kFailed = 'f',        // The wrapper ended with an error.
-  kHookedSource = 'S',  // A source got fault points.
+  kHookedSource = 'S',  // A source got sites.
   kBareSource = 's',    // A source got none, though csnake.yml is not known to be against it.
   kOtherSource = 'o',   // project.include does not match the source, or project.exclude does.
-  kHookedLink = 'L',    // A program or library has fault points, or one of its shared libraries has.
+  kHookedLink = 'L',    // A program or library has sites, or one of its shared libraries has.
   kBareLink = 'l',      // It has none.
 };
 

@@ -1,4 +1,4 @@
-// model/code/failure_switches.h — a project's own failure switches, which are no fault points.
+// model/code/failure_switches.h — a project's own failure switches, which are no sites.
 //
 //   instrument/sites/switch_facts.h, switch_tests.h, unit by unit => flows of Across, under the names below => Decide()
 //

@@ -1,4 +1,4 @@
-// model/code/role.h — what a fault point does in its program, where its kind alone does not say that.
+// model/code/role.h — what a site does in its program, where its kind alone does not say that.
 //
 // The instrumenter sets these values, the catalogue carries them, and the analysis decides by them. Site::basis says
 // the same in a sentence for people; no code reads that sentence, so it may be reworded freely.

@@ -1,6 +1,6 @@
 // model/disturb/cluster.h — the actions of which triggers are made.
 //
-// A member is a server or the load (model/trials/member.h). For a kind that takes programs it may be the event's program.
+// A node is a server or the load (model/trials/member.h). For a kind that takes programs it may be the event's program.
 #pragma once
 
 #include <cstdint>
@@ -16,7 +16,7 @@ enum class Signal : uint8_t { kStop, kContinue, kKill };
 enum class Ending : uint8_t { kGentle, kSudden };  // By SIGTERM or by SIGKILL.
 enum class Folder : uint8_t { kKept, kEmpty };
 
-// One object serves one event. Errors: kNotFound  the member does not run; kUnavailable  something cannot be started.
+// One object serves one event. Errors: kNotFound  the node does not run; kUnavailable  something cannot be started.
 class Cluster {
  public:
   Cluster() = default;
@@ -28,7 +28,7 @@ class Cluster {
   virtual model::Result<void> Send(const Member& member, Signal signal) = 0;
   virtual model::Result<void> TakeDown(const Member& member, Ending ending) = 0;  // It stays away until Start().
   virtual model::Result<void> Start(const Member& member, Folder folder) = 0;     // One that runs is ended first.
-  virtual uint64_t Reached() const = 0;  // The commands and members that these four have acted on.
+  virtual uint64_t Reached() const = 0;  // The commands and nodes that these four have acted on.
 
   virtual void Cut(const Member& from, const Member& to, bool is_cut) = 0;
   virtual uint64_t Held(const Member& member) const = 0;  // Its pieces of data and connections that met a cut.

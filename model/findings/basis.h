@@ -43,7 +43,7 @@ struct SoakBasis {
   SoakSetup setup = {};
   size_t trials = 0;                // The trigger was made, and the system recovered or stayed down.
   size_t undecided = 0;             // The trigger was made, and the time for a trial ended first.
-  size_t not_made = 0;              // The load did not reach the fault point.
+  size_t not_made = 0;              // The load did not reach the site.
   std::optional<size_t> left = {};  // Planned trials that the budget left. Absent: the campaign does not say.
   std::string failure = {};         // Why its last sweep could not go on; empty: it could.
   bool fails_by_itself = false;     // Systems without a trigger fail too, so its trials confirm nothing.

@@ -102,7 +102,7 @@ std::string FingerprintOfSigns(const Confirmation& outage) {
 }
 
 std::string FingerprintOfVariant(const Catalogue& catalogue, const Confirmation& variant) {
-  const Confirmation outage = InFirstPeer(catalogue, variant);
+  const Confirmation outage = InFirstNode(catalogue, variant);
   return CauseOf(outage) ? FingerprintOfCause(catalogue, outage) : FingerprintOfSigns(outage);
 }
 

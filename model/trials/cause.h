@@ -15,7 +15,7 @@ namespace csnake::model {
 // The function of a fault, and then its callers. The first is empty where the catalogue lacks the fault.
 std::vector<FunctionId> StackOf(const Catalogue& catalogue, const Rate& rate);
 
-// An outage's line to repair, or else its amplifier. The id stays when a knock-out makes the second the first.
+// An outage's line to repair, or else its amplifier. The id stays when an ablation makes the second the first.
 std::optional<Fault> CauseOf(const Confirmation& outage);
 
 // How often its cause fires in the outage, and from where. Null: it has none, or that is not known.

@@ -11,23 +11,23 @@
 namespace csnake::model {
 
 // A margin, and the trial that it comes from.
-struct SeenMargin {
+struct SeenHeadroom {
   Margin margin;
   SoakSetup setup;
   Trigger trigger;
 
-  bool operator==(const SeenMargin&) const = default;
+  bool operator==(const SeenHeadroom&) const = default;
 };
 
-struct MarginSummary {
-  std::vector<SeenMargin> nearest = {};  // These never fired. Each has its nearest trial, and the nearest come first.
-  std::vector<SeenMargin> fired = {};    // A trigger fired these. Each has its soonest trial; the soonest come first.
-  std::vector<Fault> unmeasured = {};    // Some of those that were asked and never fired, and have no distance.
-  size_t known = 0;                      // The time-outs and limits of the catalogue.
+struct HeadroomSummary {
+  std::vector<SeenHeadroom> nearest = {};  // These never fired. Each has its nearest trial, and the nearest come first.
+  std::vector<SeenHeadroom> fired = {};    // A trigger fired these. Each has its soonest trial; the soonest come first.
+  std::vector<Fault> unmeasured = {};      // Some of those that were asked and never fired, and have no distance.
+  size_t known = 0;                        // The time-outs and limits of the catalogue.
   // Those of them that no soak reached, by file and line. Absent: no sweep has noted what it reached.
   std::optional<std::vector<SiteId>> unreached = {};
 
-  bool operator==(const MarginSummary&) const = default;
+  bool operator==(const HeadroomSummary&) const = default;
 };
 
 }  // namespace csnake::model

@@ -1,7 +1,7 @@
-// model/trials/peers.h — the equal members of a cluster. Chance decides which of them leads, so the first stands for all
+// model/trials/peers.h — the equal nodes of a cluster. Chance decides which of them leads, so the first stands for all
 // wherever findings are named or compared.
 //
-// The catalogue holds them: Site::asks of a member's connections is the first member. Pure.
+// The catalogue holds them: Site::asks of a node's connections is the first node. Pure.
 #pragma once
 
 #include <optional>
@@ -13,12 +13,12 @@
 namespace csnake::model {
 
 // The catalogue has both servers (activity.h).
-void AddPeer(std::string_view server, std::string_view first, Catalogue& catalogue);
+void AddEqualNode(std::string_view server, std::string_view first, Catalogue& catalogue);
 
-// Each returns what belongs to no equal member as it is. An event belongs to the server that ends its name.
-Fault InFirstPeer(const Catalogue& catalogue, const Fault& fault);
-std::optional<Fault> InFirstPeer(const Catalogue& catalogue, const std::optional<Fault>& fault);
-Trigger InFirstPeer(const Catalogue& catalogue, Trigger trigger);
-Confirmation InFirstPeer(const Catalogue& catalogue, Confirmation outage);  // Of all that its id is made of.
+// Each returns what belongs to no equal node as it is. An event belongs to the server that ends its name.
+Fault InFirstNode(const Catalogue& catalogue, const Fault& fault);
+std::optional<Fault> InFirstNode(const Catalogue& catalogue, const std::optional<Fault>& fault);
+Trigger InFirstNode(const Catalogue& catalogue, Trigger trigger);
+Confirmation InFirstNode(const Catalogue& catalogue, Confirmation outage);  // Of all that its id is made of.
 
 }  // namespace csnake::model

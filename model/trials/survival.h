@@ -92,7 +92,7 @@ struct EventResult {
   std::string victim = {};  // A server, role or program; empty: the event has no single victim.
   // Instances by their outcome. Those with an open suspicion have recovered.
   int recovered = 0, suspicions = 0, stayed_down = 0, failed_permanently = 0;
-  // The worst of the instances that recovered: the time below half of the usual goodput, absent without health; and the
+  // The worst of the instances that recovered: the time below half of the usual health, absent without health; and the
   // time until service and servers were back, from the end of the fault, or from its start if it has no length.
   std::optional<int64_t> downtime_ns = {};
   int64_t recovery_ns = 0;
@@ -153,8 +153,8 @@ struct Survival {
   Bound bound = Bound::kSystem;
   bool is_capacity_final = false;
 
-  std::vector<SeenMargin> nearest = {};  // The first few of MarginSummary::nearest.
-  std::vector<Aftermath> slow = {};      // Recoveries that outlasted a usual watch, the slowest first.
+  std::vector<SeenHeadroom> nearest = {};  // The first few of HeadroomSummary::nearest.
+  std::vector<Aftermath> slow = {};        // Recoveries that outlasted a usual watch, the slowest first.
 
   size_t made = 0;
   size_t simulated = 0;  // Of `made`.

@@ -22,7 +22,7 @@ struct TrialLook {
   int64_t length_ns = 0;
   std::optional<double> health = {};  // The soak reported this value meanwhile.
   uint32_t missing = 0;               // Processes that a healthy system has and that do not run.
-  uint64_t held = 0;                  // Times that the knock-out changed what a process did.
+  uint64_t held = 0;                  // Times that the ablation changed what a process did.
   int64_t cpu_ns = 0;                 // Processor time of the system.
   // These are read about once a second, and are 0 in the looks between (runner::Pressure).
   int64_t longest_wait_ns = 0;
@@ -55,7 +55,7 @@ struct Series {
 };
 
 // How far one time-out or limit was from firing, in all processes together.
-struct MarginSeries {
+struct HeadroomSeries {
   Fault fault;  // With the outcome that is the failure. A check of time also has a series for the other value.
   // One for each look: the least and the greatest distance from firing, in the unit of its comparison. A timed wait
   // has nanoseconds: what was left of it, and its length. Both are negative where it was not asked.
@@ -63,7 +63,7 @@ struct MarginSeries {
   std::vector<float> most = {};
   bool is_wait = false;
 
-  bool operator==(const MarginSeries&) const = default;
+  bool operator==(const HeadroomSeries&) const = default;
 };
 
 // How often a fault occurred with these callers, in the processes that lived at the end of the trial.
@@ -103,7 +103,7 @@ struct TrialRecord {
   std::vector<TrialLook> looks = {};
   size_t trigger_begin = 0;
   size_t trigger_end = 0;
-  std::optional<size_t> released = {};  // Of a knock-out: the first look without it.
+  std::optional<size_t> released = {};  // Of an ablation: the first look without it.
   std::vector<Series> series = {};      // Every fault whose site was reached.
   // All healthy time of this soak that was seen so far, also in other systems, and its mean health.
   int64_t healthy_ns = 0;
@@ -117,7 +117,7 @@ struct TrialRecord {
   std::vector<CallCount> calls = {};
   std::vector<LogLine> log = {};
   std::string output = {};
-  std::vector<MarginSeries> margins = {};
+  std::vector<HeadroomSeries> margins = {};
   double rate_today = 0;                  // The soak's own `rate`; 0: it has none.
   bool health_is_whole = false;           // Each value of health is known to cover all of the load.
   std::vector<std::string> remarks = {};  // As Trial::remarks.

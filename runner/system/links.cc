@@ -38,13 +38,13 @@ std::string WhyEnded(const Result<Exit>& exit, const std::string& output) {
   return printed.empty() ? ToText(*exit) : printed;
 }
 
-// Runs a relay with one member, and returns what went wrong.
+// Runs a relay with one node, and returns what went wrong.
 std::string TryRelay(const std::string& directory) {
-  const std::string member = "a test program";
-  const auto started = Links::Start({member}, {.links = true}, directory, 0, nullptr);
+  const std::string node = "a test program";
+  const auto started = Links::Start({node}, {.links = true}, directory, 0, nullptr);
   if (!started) return started.error().message;
   Command command{{RelayPath(), relay::kTryArgument}, TargetEnvironment(), "/", directory + "/output", kPatienceNs};
-  (*started)->GiveTo(member, command);
+  (*started)->GiveTo(node, command);
   const auto exit = Execute(command, std::atomic<int>());
   if (std::string failure = (*started)->Failure(); !failure.empty()) return failure;
   if (exit && exit->ending == model::Ending::kPassed) return "";
@@ -54,9 +54,9 @@ std::string TryRelay(const std::string& directory) {
 
 }  // namespace
 
-Links::Links(std::vector<std::string> members, Command command, std::shared_ptr<relay::Page> page, Descriptor bell,
+Links::Links(std::vector<std::string> nodes, Command command, std::shared_ptr<relay::Page> page, Descriptor bell,
              Process process)
-    : members_(std::move(members)),
+    : nodes_(std::move(nodes)),
       command_(std::move(command)),
       page_(std::move(page)),
       bell_(std::move(bell)),
@@ -64,10 +64,10 @@ Links::Links(std::vector<std::string> members, Command command, std::shared_ptr<
   Tell();
 }
 
-void Links::GiveTo(const std::string& member, Command& command) const {
-  if (HasLinks() || HasDiskOf(member))
-    SetVariable(command.environment, std::string(relay::kMemberVariable) + "=" + std::to_string(NumberOf(member)) +
-                                         ":" + command_.directory);
+void Links::GiveTo(const std::string& node, Command& command) const {
+  if (HasLinks() || HasDiskOf(node))
+    SetVariable(command.environment,
+                std::string(relay::kNodeVariable) + "=" + std::to_string(NumberOf(node)) + ":" + command_.directory);
 }
 
 void Links::Cut(const std::string& from, const std::string& to, bool is_cut) {
@@ -78,27 +78,27 @@ void Links::Reset(const std::string& one, const std::string& other, bool is_on) 
   Of(one).resets[NumberOf(other)] = is_on;
   Set(Of(other).resets[NumberOf(one)], is_on);
 }
-void Links::SetBandwidth(const std::string& member, int64_t each_ns) {
-  if (Knows(member)) Set(Of(member).link_ns, each_ns);
+void Links::SetBandwidth(const std::string& node, int64_t each_ns) {
+  if (Knows(node)) Set(Of(node).link_ns, each_ns);
 }
-void Links::SetDelay(const std::string& member, int64_t delay_ns) {
-  if (Knows(member)) Set(Of(member).delay_ns, delay_ns);
+void Links::SetDelay(const std::string& node, int64_t delay_ns) {
+  if (Knows(node)) Set(Of(node).delay_ns, delay_ns);
 }
-void Links::SetDiskCost(const std::string& member, Activity activity, int64_t each_ns) {
-  if (Knows(member) && activity <= Activity::kSync) Set(Of(member).disk_ns[std::to_underlying(activity)], each_ns);
+void Links::SetDiskCost(const std::string& node, Activity activity, int64_t each_ns) {
+  if (Knows(node) && activity <= Activity::kSync) Set(Of(node).disk_ns[std::to_underlying(activity)], each_ns);
 }
-void Links::StallDisk(const std::string& member, bool is_stalled) {
-  if (Knows(member)) Set(Of(member).is_stalled, is_stalled);
+void Links::StallDisk(const std::string& node, bool is_stalled) {
+  if (Knows(node)) Set(Of(node).is_stalled, is_stalled);
 }
 
 bool Links::HasLinks() const { return page_->has_links; }
-bool Links::HasDiskOf(const std::string& member) const {
-  return NumberOf(member) < members_.size() && page_->has_disk[NumberOf(member)];
+bool Links::HasDiskOf(const std::string& node) const {
+  return NumberOf(node) < nodes_.size() && page_->has_disk[NumberOf(node)];
 }
 
-LinkCounts Links::CountsOf(const std::string& member) const {
-  if (NumberOf(member) == members_.size()) return {};
-  const relay::Counts& counts = page_->counts[NumberOf(member)];
+LinkCounts Links::CountsOf(const std::string& node) const {
+  if (NumberOf(node) == nodes_.size()) return {};
+  const relay::Counts& counts = page_->counts[NumberOf(node)];
   return {.bytes = counts.bytes,
           .sent_bytes = counts.sent_bytes,
           .pieces = counts.pieces,
@@ -114,7 +114,7 @@ LinkCounts Links::CountsOf(const std::string& member) const {
 
 std::string Links::BypassBetween(const std::string& one, const std::string& other, bool slows) const {
   const size_t a = NumberOf(one), b = NumberOf(other);
-  if (a == b || std::max(a, b) == members_.size()) return "";
+  if (a == b || std::max(a, b) == nodes_.size()) return "";
   const int found = page_->counts[a].bypasses[b] | page_->counts[b].bypasses[a];
   const std::string between = " between " + one + " and " + other + "; ";
   if ((found & relay::kUnixSocket) != 0) return "the Unix socket" + between + "let them talk over TCP";
@@ -129,17 +129,17 @@ std::string Links::BypassBetween(const std::string& one, const std::string& othe
 std::string Links::Failure() {
   if (!process_.Running()) return "the relay has ended: " + WhyEnded(process_.End(), command_.output);
   if (!page_->has_missed) return failure_;
-  return "the relay has missed calls of " + members_.at(page_->missed_member) + ", because " + page_->missed_because;
+  return "the relay has missed calls of " + nodes_.at(page_->missed_node) + ", because " + page_->missed_because;
 }
 
-size_t Links::NumberOf(const std::string& member) const {
-  return static_cast<size_t>(std::ranges::find(members_, member) - members_.begin());
+size_t Links::NumberOf(const std::string& node) const {
+  return static_cast<size_t>(std::ranges::find(nodes_, node) - nodes_.begin());
 }
-relay::Settings& Links::Of(const std::string& member) { return page_->settings[NumberOf(member)]; }
+relay::Settings& Links::Of(const std::string& node) { return page_->settings[NumberOf(node)]; }
 
-bool Links::Knows(const std::string& member) {
-  if (NumberOf(member) < members_.size()) return true;
-  failure_ = "the relay has no member \"" + member + "\"";
+bool Links::Knows(const std::string& node) {
+  if (NumberOf(node) < nodes_.size()) return true;
+  failure_ = "the relay has no node \"" + node + "\"";
   return false;
 }
 
@@ -157,14 +157,14 @@ void Links::Tell() {
   if (page_->obeyed != asked && failure_.empty()) failure_ = "the relay does not answer";
 }
 
-Result<std::shared_ptr<Links>> Links::Start(std::vector<std::string> members, const Relaying& relaying,
+Result<std::shared_ptr<Links>> Links::Start(std::vector<std::string> nodes, const Relaying& relaying,
                                             const std::string& directory, int network, SimulatedClock* clock) {
-  if (members.size() > relay::kMembersMax)
+  if (nodes.size() > relay::kNodesMax)
     return Fail(Code::kInvalidArgument,
-                "faults of links and disks work for " + std::to_string(relay::kMembersMax - 1) + " servers at most");
+                "faults of links and disks work for " + std::to_string(relay::kNodesMax - 1) + " servers at most");
   for (const std::string& name : relaying.disks)
-    if (std::ranges::count(members, name) == 0)
-      return Fail(Code::kInvalidArgument, "the relay has no member \"" + name + "\"");
+    if (std::ranges::count(nodes, name) == 0)
+      return Fail(Code::kInvalidArgument, "the relay has no node \"" + name + "\"");
   const std::string folder = directory + "/relay", bell_path = folder + "/" + relay::kBellFile;
   const bool is_made = mkdir(folder.c_str(), S_IRWXU) == 0 && mkfifo(bell_path.c_str(), S_IRUSR | S_IWUSR) == 0;
   Descriptor bell(is_made ? open(bell_path.c_str(), O_RDWR | O_NONBLOCK | O_CLOEXEC) : -1);
@@ -172,16 +172,16 @@ Result<std::shared_ptr<Links>> Links::Start(std::vector<std::string> members, co
     return Fail(Code::kUnavailable, "cannot make " + bell_path + ": " + std::generic_category().message(errno));
   auto page = MakeSharedPage<relay::Page>(folder + "/" + relay::kPageFile);
   if (!page) return std::unexpected(page.error());
-  (*page)->members = members.size();
+  (*page)->nodes = nodes.size();
   (*page)->has_links = relaying.links;
-  for (size_t i = 0; i < members.size(); ++i) (*page)->has_disk[i] = relaying.disks.contains(members[i]);
+  for (size_t i = 0; i < nodes.size(); ++i) (*page)->has_disk[i] = relaying.disks.contains(nodes[i]);
   Command command{{RelayPath()}, TargetEnvironment(), folder, folder + "/output", kNoTimeout};
   command.network = network;
   if (clock != nullptr) clock->GiveTo(command);
   auto process = Process::Start(command);
   if (!process) return std::unexpected(process.error());
   std::shared_ptr<Links> running(
-      new Links(std::move(members), std::move(command), *std::move(page), std::move(bell), *std::move(process)));
+      new Links(std::move(nodes), std::move(command), *std::move(page), std::move(bell), *std::move(process)));
   if (std::string failure = running->Failure(); !failure.empty()) return Fail(Code::kUnavailable, std::move(failure));
   return running;
 }

@@ -1,6 +1,6 @@
 // runner/system/links.h — the relay of one system (runner/intercept/relay/README.md), as CSnake starts and steers it.
 //
-// A member is a server by its name, or the load by model::kLoadMember. Commands that prepare or ask the system are none,
+// A node is a server by its name, or the load by model::kLoadNode. Commands that prepare or ask the system are none,
 // and reach every server. Every setting holds for connections that exist and for later ones, also after a restart.
 #pragma once
 
@@ -22,7 +22,7 @@ struct Settings;
 
 namespace csnake::runner {
 
-// Of one member, since the system began.
+// Of one node, since the system began.
 struct LinkCounts {
   uint64_t bytes = 0;  // That it has sent and received.
   uint64_t sent_bytes = 0;
@@ -34,46 +34,46 @@ struct LinkCounts {
   uint64_t paid = 0;                                      // Pieces and calls that had a cost.
 };
 
-// It must outlive the processes of its members. A setting is in force when the system next runs. Threads: one at a time.
+// It must outlive the processes of its nodes. A setting is in force when the system next runs. Threads: one at a time.
 class Links {
  public:
   // `directory` is that of the run, `network` is for Command::network, and `clock` is null in real time.
-  // Errors: kInvalidArgument  there are too many members, or a disk is that of none;
+  // Errors: kInvalidArgument  there are too many nodes, or a disk is that of none;
   //         kUnavailable      it does not start.
-  static model::Result<std::shared_ptr<Links>> Start(std::vector<std::string> members, const Relaying& relaying,
+  static model::Result<std::shared_ptr<Links>> Start(std::vector<std::string> nodes, const Relaying& relaying,
                                                      const std::string& directory, int network, SimulatedClock* clock);
-  void GiveTo(const std::string& member, Command& command) const;
+  void GiveTo(const std::string& node, Command& command) const;
 
   void Cut(const std::string& from, const std::string& to, bool is_cut);  // One direction.
   // Resets the connections between the two, and while it stays on each new one.
   void Reset(const std::string& one, const std::string& other, bool is_on);
-  // The time for model::kActivityBytes. All links of the member share it, each direction by itself. 0: none.
-  void SetBandwidth(const std::string& member, int64_t each_ns);
+  // The time for model::kActivityBytes. All links of the node share it, each direction by itself. 0: none.
+  void SetBandwidth(const std::string& node, int64_t each_ns);
   // One way, in both directions. A link has the longer delay of its two ends.
-  void SetDelay(const std::string& member, int64_t delay_ns);
+  void SetDelay(const std::string& node, int64_t delay_ns);
   // Of kRead, kWrite or kSync, as the activity library charges it.
-  void SetDiskCost(const std::string& member, model::Activity activity, int64_t each_ns);
-  void StallDisk(const std::string& member, bool is_stalled);  // All its calls on files wait.
+  void SetDiskCost(const std::string& node, model::Activity activity, int64_t each_ns);
+  void StallDisk(const std::string& node, bool is_stalled);  // All its calls on files wait.
 
   bool HasLinks() const;
-  bool HasDiskOf(const std::string& member) const;
-  LinkCounts CountsOf(const std::string& member) const;
+  bool HasDiskOf(const std::string& node) const;
+  LinkCounts CountsOf(const std::string& node) const;
   // How the two have reached each other past the relay since links have had a fault, with a remedy. Empty is the rule.
   // `slows`: the fault is a bandwidth or a delay.
   std::string BypassBetween(const std::string& one, const std::string& other, bool slows) const;
-  std::string Failure();  // Why the relay has ended, or has missed a member's calls. Empty is the rule.
+  std::string Failure();  // Why the relay has ended, or has missed a node's calls. Empty is the rule.
 
  private:
-  Links(std::vector<std::string> members, Command command, std::shared_ptr<relay::Page> page, Descriptor bell,
+  Links(std::vector<std::string> nodes, Command command, std::shared_ptr<relay::Page> page, Descriptor bell,
         Process process);
-  size_t NumberOf(const std::string& member) const;
-  relay::Settings& Of(const std::string& member);
-  bool Knows(const std::string& member);
+  size_t NumberOf(const std::string& node) const;
+  relay::Settings& Of(const std::string& node);
+  bool Knows(const std::string& node);
   template <typename Value>
   void Set(Value& setting, Value value);
   void Tell();
 
-  const std::vector<std::string> members_;
+  const std::vector<std::string> nodes_;
   const Command command_;
   const std::shared_ptr<relay::Page> page_;
   const Descriptor bell_;

@@ -15,7 +15,7 @@ namespace csnake::runner {
 class SetupSteps {
  public:
   // `server` is null for the soak's own `setup`. One that `joins` runs its `replace` if it has one. It gets no copy,
-  // which would have the identity of the member that it replaces.
+  // which would have the identity of the node that it replaces.
   SetupSteps(const SoakCommands& commands, const config::Server* server, bool joins = false);
 
   // True when all have ended with 0. Errors: kUnavailable  one has not; the message has its command and output.

@@ -41,7 +41,7 @@ bool IsWrittenFile(const fs::path& descriptor, const std::string& path) {
 }
 
 struct Registry {
-  std::mutex mutex;  // Also for the members of all claims.
+  std::mutex mutex;  // Also for the nodes of all claims.
   std::set<FileClaims*> systems;
 };
 

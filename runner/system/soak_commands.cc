@@ -55,7 +55,7 @@ Result<SoakCommands> SoakCommands::Make(const config::Config& config, const conf
   made.network_ = *std::move(network);
   if (relaying == Relaying{}) return made;
   if (!WhyNoRelay().empty()) return Fail(Code::kUnavailable, WhyNoRelay());
-  Words members{std::string(model::kLoadMember)};
+  Words members{std::string(model::kLoadNode)};
   for (const config::Server& server : soak.servers) members.push_back(server.name);
   auto relay = Links::Start(std::move(members), relaying, directory, made.network_.pid, made.simulated());
   if (!relay) return std::unexpected(relay.error());
@@ -139,7 +139,7 @@ Command SoakCommands::OfSystem(const Words& words, const config::Server* server,
 Command SoakCommands::OfLoad(const std::string& output) const {
   Command command = OfSoak(soak_.run, nullptr, output);
   SetVariable(command.environment, "CSNAKE_KILLED=" + KilledFile());
-  if (relay_) relay_->GiveTo(std::string(model::kLoadMember), command);
+  if (relay_) relay_->GiveTo(std::string(model::kLoadNode), command);
   return command;
 }
 

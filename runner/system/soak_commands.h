@@ -36,7 +36,7 @@ class SoakCommands {
 
   // In the next commands and texts, `server` is the one to which the command or text belongs, or null. `output` names a file.
   // A part of the system: it is recorded, can be armed, and ends by SIGTERM.
-  // That of a server is a member of the relay, as the load is.
+  // That of a server is a node of the relay, as the load is.
   Command OfSystem(const Words& words, const config::Server* server, const std::string& output) const;
   // The soak's `run`, which is a part of the system too.
   Command OfLoad(const std::string& output) const;

@@ -150,7 +150,7 @@ void Strike::Slow(const Member& server, bool is_slow) {
   activity_.AddCost(server, *disturb::StressNamed(event_.stress), is_slow ? event_.cost_ns : -event_.cost_ns);
   if (config::TouchesDisk(event_)) NoteIoUring(server);
   if (!config::NeedsLinks(event_)) return;
-  links_.emplace(server, model::kLoadMember);
+  links_.emplace(server, model::kLoadNode);
   for (const config::Server& other : commands_.soak().servers) links_.emplace(server, other.name);
 }
 

@@ -110,7 +110,7 @@ std::string ProgramOf(const config::Server& server) {
 void AddServer(const config::Config& config, const config::Server& server, model::Catalogue& catalogue) {
   model::AddServer(server.name, AllAgree(config, server, ProgramOf) ? ProgramOf(server) : "", catalogue);
   if (!server.group.empty() && AllAgree(config, server, &config::Server::group))
-    model::AddPeer(server.name, server.group + "1", catalogue);
+    model::AddEqualNode(server.name, server.group + "1", catalogue);
 }
 
 void AddActivities(const config::Config& config, model::Catalogue& catalogue) {

@@ -157,7 +157,7 @@ model::Result<void> Session::Store(const RunOutcome& outcome) {
   for (const auto& [name, count] : outcome.run.losses) summary_.losses[name] += count;
   if (!outcome.lost_program.empty() && lost_programs_.insert(outcome.lost_program).second)
     sink_.OnMessage(Severity::kWarning,
-                    outcome.lost_program + " has fault points, but does not follow " + outcome.run.workload +
+                    outcome.lost_program + " has sites, but does not follow " + outcome.run.workload +
                         ", which starts it: nothing is recorded or injected there. Does it run as another user, or "
                         "in a container? CSNAKE_SPOOL and its folder have to reach it");
   if (outcome.run.processes == 0 && outcome.run.losses.contains(std::string(store::kNotRecorded)))

@@ -17,7 +17,7 @@ namespace {
 using config::SoakEvent;
 using model::Result;
 
-// The killed members' share of the health. Where they have no equals it is unknown, and they get half.
+// The killed nodes' share of the health. Where they have no equals it is unknown, and they get half.
 double AbsentShare(const config::Soak& soak, const std::vector<std::string>& killed) {
   double share = 0;
   for (const config::Server& server : soak.servers)
@@ -70,7 +70,7 @@ class EventRun {
       if (turns.empty()) return;
       LookWhile([&] { return !IsOver(); }, std::max(soak_.timeouts.event_ns, soak_.timeouts.ready_ns));
       if (IsOver() && system_.state().ended_servers.empty()) continue;
-      // No operator would take the next member away now.
+      // No operator would take the next node away now.
       result_.incomplete = "the event stopped after " + turn.victims.back() + ", since a server was not ready within " +
                            LimitText(soak_.timeouts, &config::Timeouts::ready_ns);
       return;

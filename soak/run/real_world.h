@@ -19,7 +19,7 @@
 
 namespace csnake::soak {
 
-// The fault points of every program with hooks that a soak starts, also of one that csnake.yml does not name.
+// The sites of every program with hooks that a soak starts, also of one that csnake.yml does not name.
 // Threads: any, at once.
 class Sites {
  public:

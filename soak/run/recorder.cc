@@ -202,7 +202,7 @@ class Recording {
         plan.trigger.IsNothing() || !record_.fresh || now_ns() < tell_due_ns_)
       return;
     std::optional<model::Trial> outage = OutageSoFar(record_);
-    tell_due_ns_ = outage ? INT64_MAX : now_ns() + kSweepWatchNs;
+    tell_due_ns_ = outage ? INT64_MAX : now_ns() + kSweepWindowNs;
     if (outage) world_.still_down(*std::move(outage));
   }
 
@@ -261,7 +261,7 @@ class Recording {
       made = system_.soak().MadeOf(*number);
       if (made.fired == 0 && now_ns() >= end_ns && Goes())
         record_.not_made =
-            "the load of this soak did not reach the fault point within " + LimitText(timeouts(), &Timeouts::reach_ns);
+            "the load of this soak did not reach the site within " + LimitText(timeouts(), &Timeouts::reach_ns);
     }
     if (made.fired > 0) record_.trigger_begin = begin;
     // A forced time-out has no pause between its rounds. Once they take the processor, more would only pile up threads.
@@ -398,7 +398,7 @@ bool HasRecovered(const TrialRecord& record) {
   return Decide(record).value_or(TrialOutcome()).outcome == model::Outcome::kRecovered;
 }
 
-// After a failover an event that names a member would miss the leader. One that names a role asks for its holder again.
+// After a failover an event that names a node would miss the leader. One that names a role asks for its holder again.
 bool KeepsVictims(const config::Soak& soak, const TrialRecord& record) {
   const auto has_role = [&](const config::SoakEvent& one) {
     return one.victims.empty() || !config::RolesIn(soak, one).empty();
@@ -456,7 +456,7 @@ Result<void> Recorder::StartSystem(const model::SoakSetup& setup, model::Clock c
   else
     unfinished_ = NameOf(setup) + (soak->ReportsHealth()
                                        ? ", which had not reported its health: " + started->system->soak().WhyNoHealth()
-                                       : ", which had reached no fault point");
+                                       : ", which had reached no site");
   if (!good) return good;
   for (const Sample& sample : started->at_rest) usage_.Add(sample.look);
   if (clock == model::Clock::kReal)  // Simulated time needs the C library.

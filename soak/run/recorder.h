@@ -1,6 +1,6 @@
 // soak/run/recorder.h — carries out one plan after the other, and records what happens.
 //
-//   model::TrialPlan => a system (start.h) => cost => knock-out => trigger => release => watch => model::TrialRecord
+//   model::TrialPlan => a system (start.h) => cost => ablation => trigger => release => watch => model::TrialRecord
 //
 // Only a fresh system can show an outage, so a late one is never blamed on the next trigger. An event that only explores
 // may follow another in one system, and is made anew unless that recovers. Threads: one at a time.

@@ -54,7 +54,7 @@ Result<Sample> Look(Started& started) {
 }
 
 // Filling a database takes its time. The load has begun when the soak reports its health or, without health, when a
-// fault point is reached.
+// site is reached.
 Result<void> AwaitLoad(Started& started, std::function<void(const std::string&)> note) {
   const bool reports = started.soak->ReportsHealth();
   const runner::SoakState& state = started.system->state();
@@ -230,11 +230,11 @@ Result<void> TakeSurvey(Started& started, const Healthy& healthy, Survey& survey
                                                [](const Reached& one) { return one.count == 0; });
   if (of_code == 0 && !lacks_hooks)
     return Unusable(started,
-                    "stands still without any trigger: it runs, but reaches no fault point any more. Does it hang, or "
+                    "stands still without any trigger: it runs, but reaches no site any more. Does it hang, or "
                     "has its load ended?");
   if (const std::string& lost = system.state().lost_program; !lost.empty())
     survey.notes.push_back(lost +
-                           " has fault points, but does not follow csnake: it runs for another user, in a container, "
+                           " has sites, but does not follow csnake: it runs for another user, in a container, "
                            "or with an emptied environment");
   return {};
 }

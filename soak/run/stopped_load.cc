@@ -85,7 +85,7 @@ model::Result<void> CheckLoad(Started& started, std::span<const Sample> samples,
     return {};
 
   if (auto added = system.soak().AddFreshLoad(); !added) return added;
-  const int64_t judged_ns = std::max(kSweepWatchNs, kTellingValues * measures.health_gap_ns());
+  const int64_t judged_ns = std::max(kSweepWindowNs, kTellingValues * measures.health_gap_ns());
   std::vector<Sample> beside;
   for (const int64_t end_ns = system.state().at_ns + started.soak->warmup_ns + 2 * judged_ns;
        system.state().at_ns < end_ns;) {

@@ -144,10 +144,10 @@ std::vector<std::pair<size_t, store::Distances>> System::DistancesIn(const std::
   return distances;
 }
 
-void System::AppendMargins(std::span<const Sample* const> samples, model::TrialRecord& record) const {
+void System::AppendHeadroom(std::span<const Sample* const> samples, model::TrialRecord& record) const {
   const auto known = static_cast<ptrdiff_t>(record.margins.size());
   record.margins.insert(record.margins.end(), margins_.begin() + known, margins_.end());
-  for (model::MarginSeries& series : record.margins) {
+  for (model::HeadroomSeries& series : record.margins) {
     Lengthen(series.least, record.looks.size(), -1.0F);
     Lengthen(series.most, record.looks.size(), -1.0F);
   }
@@ -233,7 +233,7 @@ void System::Append(std::span<const Sample* const> samples, model::TrialRecord& 
     }
   }
   if (record.plan.role == model::TrialRole::kSweep || record.plan.role == model::TrialRole::kLongWatch)
-    AppendMargins(samples, record);
+    AppendHeadroom(samples, record);
 }
 
 void System::NoteProcesses() {

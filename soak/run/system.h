@@ -27,12 +27,12 @@
 
 namespace csnake::soak {
 
-// Where systems and fault points come from. Tests put a simulation here.
+// Where systems and sites come from. Tests put a simulation here.
 struct World {
   std::function<model::Result<std::unique_ptr<runner::Soak>>(const config::Soak&, const model::SoakSetup&, model::Clock,
                                                              const runner::Relaying&)>
       start;
-  // The fault points of all programs that are known, and of these. Threads: any, at once.
+  // The sites of all programs that are known, and of these. Threads: any, at once.
   std::function<model::Result<std::shared_ptr<const model::Catalogue>>(const std::vector<std::string>& modules)> sites;
   double processors = 1;  // On which systems may run.
   // Tells the user why a first start takes long. It may be empty. Threads: any, at once.
@@ -98,7 +98,7 @@ class System {
   std::optional<model::Fault> FaultOf(const store::Monitor& monitor) const;
 
  private:
-  // Into `faults_` or `margins_`. Absent: it is no fault point, or has no margin.
+  // Into `faults_` or `margins_`. Absent: it is no site, or has no margin.
   using Index = std::optional<size_t>;
 
   model::Result<Index> LearnSite(const store::Monitor& monitor, bool& asked);
@@ -107,7 +107,7 @@ class System {
   void AddCounts(const runner::SoakState& next, Sample& sample);
   Index LearnMargin(const store::LiveMargin& margin, bool outcome);
   std::vector<std::pair<size_t, store::Distances>> DistancesIn(const std::vector<store::LiveMargin>& margins);
-  void AppendMargins(std::span<const Sample* const> samples, model::TrialRecord& record) const;
+  void AppendHeadroom(std::span<const Sample* const> samples, model::TrialRecord& record) const;
   bool IsJustKilled() const;
   void NoteVictims();
   void Reseat();
@@ -124,8 +124,8 @@ class System {
   std::vector<model::Role> roles_;
   std::vector<uint64_t> counts_, time_us_;  // Totals at the last look.
   std::map<std::pair<model::SiteId, uint8_t>, Index> index_;
-  std::vector<Index> of_counts_, of_times_;   // For each element of these in the newest state.
-  std::vector<model::MarginSeries> margins_;  // Measured so far, without their values.
+  std::vector<Index> of_counts_, of_times_;     // For each element of these in the newest state.
+  std::vector<model::HeadroomSeries> margins_;  // Measured so far, without their values.
   // By comparison and outcome. Absent: the present catalogue was not asked yet.
   std::unordered_map<uint64_t, std::array<std::optional<Index>, 2>> margin_numbers_;
   std::optional<std::vector<store::LiveProcess>> seats_;  // `order` and `alive` are those of the present holder.

@@ -55,7 +55,7 @@ static void Copy(Copying& io, model::Series& value, schema::Series& stored) {
   if (!io.writes || std::ranges::any_of(value.counts, [](uint64_t count) { return count > 0; })) CSNAKE_FIELD(counts);
 }
 
-static void Copy(Copying& io, model::MarginSeries& value, schema::MarginSeries& stored) {
+static void Copy(Copying& io, model::HeadroomSeries& value, schema::HeadroomSeries& stored) {
   CSNAKE_FIELD(fault);
   CSNAKE_FIELD(least);
   CSNAKE_FIELD(most);
@@ -91,7 +91,7 @@ static void CompleteCourse(Copying& io, model::TrialRecord& record) {
     if (series.counts.empty()) series.counts.resize(looks);
     io.Require(series.counts.size() == looks && (series.time_us.empty() || series.time_us.size() == looks));
   }
-  for (const model::MarginSeries& series : record.margins)
+  for (const model::HeadroomSeries& series : record.margins)
     io.Require(series.least.size() == looks && series.most.size() == looks);
 }
 

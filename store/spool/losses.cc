@@ -26,7 +26,7 @@ constexpr std::array kLosses = {
          "No process of the run contains the armed site: the binary was rebuilt, or the site is in a library that was "
          "not loaded."},
     Loss{kNotFollowed, Severity::kWarning,
-         "Processes with fault points did not follow their run, so nothing was injected in them, and perhaps nothing "
+         "Processes with sites did not follow their run, so nothing was injected in them, and perhaps nothing "
          "recorded: they run as another user, in a container or in a sandbox, and cannot reach the folder in "
          "CSNAKE_SPOOL."},
     Loss{kRestricted, Severity::kWarning,

@@ -29,8 +29,8 @@ std::map<ino_t, Bypasses::Socket> Bypasses::Survey() {
   constexpr size_t kLeastGrowth = 1024;
   std::map<ino_t, Socket> open;
   for (const auto& [key, caller] : callers_)
-    if (caller.member != nullptr)
-      for (auto& [inode, protocol] : caller.Protocols()) open[inode] = {caller.member, std::move(protocol)};
+    if (caller.node != nullptr)
+      for (auto& [inode, protocol] : caller.Protocols()) open[inode] = {caller.node, std::move(protocol)};
   std::erase_if(noted_, [&](const auto& one) { return !open.contains(one.first); });
   survey_at_ = (2 * noted_.size()) + kLeastGrowth;
   return open;
@@ -39,7 +39,7 @@ std::map<ino_t, Bypasses::Socket> Bypasses::Survey() {
 // One end of a relayed connection is the relay's. One end may be a socket of IPv6 whose address is one of IPv4, so the
 // ports stand for the addresses.
 void Bypasses::FindDirectStreams(const std::map<ino_t, Socket>& open) const {
-  std::map<std::pair<std::string, std::string>, Member*> ends;
+  std::map<std::pair<std::string, std::string>, Node*> ends;
   for (const char* path : {"/proc/self/net/tcp", "/proc/self/net/tcp6"}) {
     std::ifstream table(path);
     // "0: 0100007F:1F90 0100007F:C350 STATE SENT:RECEIVED TIMER:WHEN RESENT UID PROBES INODE ..."
@@ -49,27 +49,27 @@ void Bypasses::FindDirectStreams(const std::map<ino_t, Socket>& open) const {
       ino_t inode = 0;
       fields >> other >> own >> peer >> other >> other >> other >> other >> other >> other >> inode;
       if (const auto found = open.find(inode); fields && found != open.end())
-        ends[{own.substr(own.find(':')), peer.substr(peer.find(':'))}] = found->second.member;
+        ends[{own.substr(own.find(':')), peer.substr(peer.find(':'))}] = found->second.node;
     }
   }
-  for (const auto& [ports, member] : ends)
-    if (const auto peer = ends.find({ports.second, ports.first}); peer != ends.end() && peer->second != member)
-      Link{member, peer->second}.Note(kDirectStream);
+  for (const auto& [ports, node] : ends)
+    if (const auto peer = ends.find({ports.second, ports.first}); peer != ends.end() && peer->second != node)
+      Link{node, peer->second}.Note(kDirectStream);
 }
 
 void Bypasses::Obey() {
-  const bool has_fault = std::ranges::any_of(members_, &Member::HasLinkFault);
-  if (has_fault == std::ranges::any_of(members_, &Member::HadLinkFault)) return;
-  for (const Member& member : members_)
-    if (has_fault) std::ranges::fill(member.counts().bypasses, 0);
+  const bool has_fault = std::ranges::any_of(nodes_, &Node::HasLinkFault);
+  if (has_fault == std::ranges::any_of(nodes_, &Node::HadLinkFault)) return;
+  for (const Node& node : nodes_)
+    if (has_fault) std::ranges::fill(node.counts().bypasses, 0);
   const std::map<ino_t, Socket> open = Survey();
   for (const auto& [socket, noted] : noted_) noted.first.Note(noted.second);
-  std::map<std::string, std::set<Member*>> users;
+  std::map<std::string, std::set<Node*>> users;
   for (const auto& [inode, socket] : open)
-    if (!IsKnown(socket.protocol)) users[socket.protocol.substr(0, socket.protocol.find("v6"))].insert(socket.member);
-  for (const auto& [protocol, members] : users)
-    for (Member* from : members)
-      for (Member* to : members) Link{from, to}.Note(kOtherProtocol);
+    if (!IsKnown(socket.protocol)) users[socket.protocol.substr(0, socket.protocol.find("v6"))].insert(socket.node);
+  for (const auto& [protocol, nodes] : users)
+    for (Node* from : nodes)
+      for (Node* to : nodes) Link{from, to}.Note(kOtherProtocol);
   FindDirectStreams(open);
 }
 

@@ -1,7 +1,7 @@
-// runner/intercept/relay/bypasses.h — finds the ways in which members reach each other past the relay.
+// runner/intercept/relay/bypasses.h — finds the ways in which nodes reach each other past the relay.
 //
-// It asks the kernel for the members' open sockets when the first fault of a link begins and when the last one ends, so
-// it does not depend on which calls the relay has seen. What a member did before the first fault is forgotten.
+// It asks the kernel for the nodes' open sockets when the first fault of a link begins and when the last one ends, so
+// it does not depend on which calls the relay has seen. What a node did before the first fault is forgotten.
 #pragma once
 
 #include <cstdint>
@@ -15,8 +15,7 @@ namespace csnake::relay {
 
 class Bypasses {
  public:
-  Bypasses(std::vector<Member>& members, const std::map<uint64_t, Caller>& callers)
-      : members_(members), callers_(callers) {}
+  Bypasses(std::vector<Node>& nodes, const std::map<uint64_t, Caller>& callers) : nodes_(nodes), callers_(callers) {}
 
   // The socket bypasses the relay now, and for as long as it stays open.
   void Note(ino_t socket, Link link, Bypass bypass);
@@ -24,13 +23,13 @@ class Bypasses {
 
  private:
   struct Socket {
-    Member* member;
+    Node* node;
     std::string protocol;
   };
   std::map<ino_t, Socket> Survey();
   void FindDirectStreams(const std::map<ino_t, Socket>& open) const;
 
-  std::vector<Member>& members_;
+  std::vector<Node>& nodes_;
   const std::map<uint64_t, Caller>& callers_;
   std::map<ino_t, std::pair<Link, Bypass>> noted_;
   size_t survey_at_ = 0;  // A size of `noted_`.

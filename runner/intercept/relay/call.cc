@@ -157,7 +157,7 @@ bool Call::Waits() const { return ioctl(*caller_->calls, SECCOMP_IOCTL_NOTIF_ID_
 
 // A process that is being killed is hidden too.
 void Call::NoteHidden() const {
-  if (Waits()) member().Miss("the kernel hides one of its processes, as after a change of its user or PR_SET_DUMPABLE");
+  if (Waits()) node().Miss("the kernel hides one of its processes, as after a change of its user or PR_SET_DUMPABLE");
 }
 
 bool Call::Repeats(const Call& earlier) const {
@@ -246,7 +246,7 @@ std::string Call::UnixNameAt(uint64_t at, uint64_t length) const {
 bool Call::SharesNetwork() const {
   static const ino_t kOwn = Look("/proc/self/ns/net").st_ino;
   if (Look(InProc(thread(), "ns/net").c_str()).st_ino == kOwn) return true;
-  if (Waits()) member().Miss("it has a network namespace of its own");
+  if (Waits()) node().Miss("it has a network namespace of its own");
   return false;
 }
 

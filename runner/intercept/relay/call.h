@@ -19,7 +19,7 @@ namespace csnake::relay {
 inline constexpr int64_t kGoOn = INT64_MIN;      // The kernel makes the call.
 inline constexpr int64_t kNoAnswer = kGoOn + 1;  // It was given already, or comes later.
 
-// One start of a member's command, with all its descendants.
+// One start of a node's command, with all its descendants.
 struct Caller {
   // Adds the inodes of its open sockets. Cost: some 3 us for each of its descriptors.
   void ListSockets(std::set<ino_t>& inodes) const;
@@ -30,7 +30,7 @@ struct Caller {
 
   Descriptor line;
   Descriptor calls = {};
-  Member* member = nullptr;
+  Node* node = nullptr;
   std::map<pid_t, Descriptor> memories = {};  // By process.
 };
 
@@ -39,7 +39,7 @@ struct FilePlace {
   int64_t flags = 0;  // Those of open().
 };
 
-// Where the kernel hides the caller, these functions fail and tell Member::Miss().
+// Where the kernel hides the caller, these functions fail and tell Node::Miss().
 class Call {
  public:
   static std::optional<Call> Take(Caller& caller);          // Absent: a signal has interrupted it.
@@ -47,7 +47,7 @@ class Call {
   int64_t AnswerWith(int file, bool closes_on_exec) const;  // Returns what is still to be answered.
 
   Caller& caller() const { return *caller_; }
-  Member& member() const { return *caller_->member; }
+  Node& node() const { return *caller_->node; }
   pid_t thread() const { return static_cast<pid_t>(notice_.pid); }
   bool Repeats(const Call& earlier) const;  // The same thread makes the same call.
   int number() const { return notice_.data.nr; }

@@ -1,4 +1,4 @@
-// runner/intercept/relay/copies.h — the relay's copies of the members' sockets.
+// runner/intercept/relay/copies.h — the relay's copies of the nodes' sockets.
 //
 // The relay makes each socket for its caller. So it can connect that very socket later, with all its options, and needs
 // no pidfd_getfd, which Docker forbids. A copy keeps a closed socket alive, with its port and in its epoll sets. So the

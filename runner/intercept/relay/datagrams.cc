@@ -15,14 +15,14 @@ namespace csnake::relay {
 namespace {
 
 constexpr uint32_t kFirstTtl = 129;  // Programs that choose one take 64, 128 or 255.
-static_assert(kFirstTtl + kMembersMax <= MAXTTL);
+static_assert(kFirstTtl + kNodesMax <= MAXTTL);
 // Beyond these two, datagrams are lost, as in the full queue of a router.
 constexpr size_t kBytesMax = 16 << 20;
 constexpr int64_t kQueueNs = kSecond;
 
 constexpr std::pair<int, int> kTtlOptions[] = {{IPPROTO_IP, IP_TTL}, {IPPROTO_IPV6, IPV6_UNICAST_HOPS}};
 
-uint32_t TtlOf(const Member& member) { return kFirstTtl + static_cast<uint32_t>(member.number); }
+uint32_t TtlOf(const Node& node) { return kFirstTtl + static_cast<uint32_t>(node.number); }
 
 sock_filter LoadOfHeader(int offset) {
   return BPF_STMT(BPF_LD | BPF_B | BPF_ABS, static_cast<uint32_t>(SKF_NET_OFF + offset));
@@ -39,7 +39,7 @@ uint32_t DropsOf(int file) {
 
 void Datagrams::Mark(Copy& copy) const {
   for (const auto& [level, name] : kTtlOptions)
-    SetOption(*copy.file, level, name, static_cast<int>(TtlOf(*copy.caller->member)));
+    SetOption(*copy.file, level, name, static_cast<int>(TtlOf(*copy.caller->node)));
   Guard(copy);
 }
 
@@ -57,15 +57,15 @@ void Datagrams::TakeAgain() {
     if (copy.is_udp && !copy.file) released[copy.caller].insert(inode);
   for (const auto& [caller, inodes] : released)
     for (auto& [inode, file] : caller->CopySockets(inodes)) {
-      if (!file) caller->member->Miss("the kernel hides one of its UDP sockets, as after PR_SET_DUMPABLE");
+      if (!file) caller->node->Miss("the kernel hides one of its UDP sockets, as after PR_SET_DUMPABLE");
       copies_.at(inode).file = std::move(file);
     }
   std::erase_if(copies_, [](const auto& one) { return one.second.is_udp && !one.second.file; });
 }
 
-// A port names its member only if no other member has it, and if the socket had it when the cut began.
+// A port names its node only if no other node has it, and if the socket had it when the cut began.
 void Datagrams::NoteOwnTtl(Copy& copy) const {
-  const Member& own = *copy.caller->member;
+  const Node& own = *copy.caller->node;
   const uint16_t port = copy.Own().port();
   const bool has_own_ttl = port != 0 && std::ranges::any_of(kTtlOptions, [&](const auto& option) {
                              const int ttl = OptionOf(*copy.file, option.first, option.second);
@@ -74,7 +74,7 @@ void Datagrams::NoteOwnTtl(Copy& copy) const {
   const bool was_known = std::exchange(copy.is_cut_by_port, has_own_ttl);
   if (!has_own_ttl || std::ranges::count(own.before.cut_to, true) == 0) return;
   const bool is_shared = std::ranges::any_of(copies_, [&](auto& other) {
-    return other.second.is_udp && other.second.caller->member != &own && other.second.Own().port() == port;
+    return other.second.is_udp && other.second.caller->node != &own && other.second.Own().port() == port;
   });
   if (!was_known || is_shared)
     own.Miss("it sets the TTL of its datagrams, and sends them from no fixed port of its own");
@@ -82,16 +82,16 @@ void Datagrams::NoteOwnTtl(Copy& copy) const {
 
 void Datagrams::Guard(Copy& copy) const {
   constexpr uint32_t kVersionSix = 0x60;
-  const Member& own = *copy.caller->member;
+  const Node& own = *copy.caller->node;
   const uint32_t drops = DropsOf(*copy.file);
   const auto before = std::exchange(copy.drops_at_cut, std::nullopt);
   // The kernel does not tell whose datagrams it has dropped, so they count for each sender that was cut off.
-  for (const Member& member : members_)
-    if (before && (&member == &own || member.before.cut_to[own.number])) member.counts().held += drops - *before;
+  for (const Node& node : nodes_)
+    if (before && (&node == &own || node.before.cut_to[own.number])) node.counts().held += drops - *before;
   std::vector<sock_filter> code = {LoadOfHeader(0), BPF_JUMP(BPF_JMP | BPF_JGE, kVersionSix, 2, 0),
                                    LoadOfHeader(offsetof(iphdr, ttl)), BPF_STMT(BPF_JMP | BPF_JA, 1),
                                    LoadOfHeader(offsetof(ip6_hdr, ip6_hlim))};
-  for (const Member& from : members_) {
+  for (const Node& from : nodes_) {
     if (!from.settings.cut_to[own.number] || &from == &own) continue;
     code.insert(code.end(), {BPF_JUMP(BPF_JMP | BPF_JEQ, TtlOf(from), 0, 1), BPF_STMT(BPF_RET, 0)});
     copy.drops_at_cut = drops;
@@ -99,33 +99,33 @@ void Datagrams::Guard(Copy& copy) const {
   if (!before && !copy.drops_at_cut) return;
   code.push_back(BPF_STMT(BPF_LD | BPF_H | BPF_ABS, offsetof(udphdr, source)));
   for (auto& [inode, sender] : copies_)
-    if (sender.is_cut_by_port && sender.caller->member->settings.cut_to[own.number])
+    if (sender.is_cut_by_port && sender.caller->node->settings.cut_to[own.number])
       code.insert(code.end(), {BPF_JUMP(BPF_JMP | BPF_JEQ, ntohs(sender.Own().port()), 0, 1), BPF_STMT(BPF_RET, 0)});
   code.push_back(BPF_STMT(BPF_RET, UINT32_MAX));
   const sock_fprog filter{static_cast<uint16_t>(code.size()), code.data()};
   Must(setsockopt(*copy.file, SOL_SOCKET, SO_ATTACH_FILTER, &filter, sizeof filter), "filter datagrams");
 }
 
-Member* Datagrams::OwnerOf(const Address& to) {
-  Member* owner = nullptr;
+Node* Datagrams::OwnerOf(const Address& to) {
+  Node* owner = nullptr;
   int best = 0;
   for (auto& [inode, copy] : copies_)
     if (const int fit = copy.is_udp ? copy.Own().FitFor(to) : 0; fit > best) {
       best = fit;
-      owner = copy.caller->member;
-    } else if (fit == best && owner != copy.caller->member) {
-      owner = nullptr;  // The kernel chooses among members that share a port, and their filters make a cut.
+      owner = copy.caller->node;
+    } else if (fit == best && owner != copy.caller->node) {
+      owner = nullptr;  // The kernel chooses among nodes that share a port, and their filters make a cut.
     }
   return owner != nullptr && to.IsOfThisMachine() ? owner : nullptr;
 }
 
-// A link of a member to itself has no fault. So it stands for a datagram that has no single receiver among the others.
+// A link of a node to itself has no fault. So it stands for a datagram that has no single receiver among the others.
 Link Datagrams::LinkTo(const Call& call, ino_t inode, const Address& to) {
-  Member* const own = &call.member();
-  if (Member* const owner = to.IsMulticast() ? nullptr : OwnerOf(to)) return {own, owner};
+  Node* const own = &call.node();
+  if (Node* const owner = to.IsMulticast() ? nullptr : OwnerOf(to)) return {own, owner};
   for (auto& [other, copy] : copies_)
-    if (copy.is_udp && copy.caller->member != own && to.port() != 0 && copy.Own().FitFor(to) > 0)
-      bypasses_.Note(inode, {own, copy.caller->member}, to.IsMulticast() ? kMulticast : kUnslowedDatagrams);
+    if (copy.is_udp && copy.caller->node != own && to.port() != 0 && copy.Own().FitFor(to) > 0)
+      bypasses_.Note(inode, {own, copy.caller->node}, to.IsMulticast() ? kMulticast : kUnslowedDatagrams);
   return {own, own};
 }
 

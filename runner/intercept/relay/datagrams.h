@@ -1,4 +1,4 @@
-// runner/intercept/relay/datagrams.h — UDP between members.
+// runner/intercept/relay/datagrams.h — UDP between nodes.
 //
 // A datagram's time to live names its sender, and a filter on the receiver's socket drops what crosses a cut. A socket
 // with a TTL of its own is known by its port instead. The relay itself drops and delays what it sees being sent.
@@ -16,8 +16,8 @@ namespace csnake::relay {
 
 class Datagrams {
  public:
-  Datagrams(const Loop& loop, const std::vector<Member>& members, Copies& copies, Bypasses& bypasses)
-      : loop_(loop), members_(members), copies_(copies), bypasses_(bypasses) {}
+  Datagrams(const Loop& loop, const std::vector<Node>& nodes, Copies& copies, Bypasses& bypasses)
+      : loop_(loop), nodes_(nodes), copies_(copies), bypasses_(bypasses) {}
 
   void Mark(Copy& copy) const;                                      // A new socket.
   void Release(const Call& call, Copy& copy) const;                 // The socket of this call has got its port.
@@ -38,12 +38,12 @@ class Datagrams {
   void TakeAgain();
   void Guard(Copy& copy) const;
   void NoteOwnTtl(Copy& copy) const;
-  Member* OwnerOf(const Address& to);
+  Node* OwnerOf(const Address& to);
   Link LinkTo(const Call& call, ino_t inode, const Address& to);
   void Put(Late late);
 
   const Loop& loop_;
-  const std::vector<Member>& members_;
+  const std::vector<Node>& nodes_;
   Copies& copies_;
   Bypasses& bypasses_;
   std::multimap<int64_t, Late> late_;  // By when they are due.

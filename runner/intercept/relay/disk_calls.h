@@ -1,4 +1,4 @@
-// runner/intercept/relay/disk_calls.h — what a member's system call asks of its disk.
+// runner/intercept/relay/disk_calls.h — what a node's system call asks of its disk.
 #pragma once
 
 #include <vector>

@@ -5,19 +5,19 @@
 
 namespace csnake::relay {
 
-int64_t Disks::Charge(Member& member, const std::vector<DiskAccess>& accesses) const {
-  if (member.settings.is_stalled) {
-    ++member.counts().stalled;
-    if (std::ranges::count(accesses, kSync, &DiskAccess::work) > 0) ++member.counts().stalled_syncs;
+int64_t Disks::Charge(Node& node, const std::vector<DiskAccess>& accesses) const {
+  if (node.settings.is_stalled) {
+    ++node.counts().stalled;
+    if (std::ranges::count(accesses, kSync, &DiskAccess::work) > 0) ++node.counts().stalled_syncs;
     return kNever;
   }
-  if (!member.disk) member.disk = std::make_unique<csnake_disk>();
-  csnake_disk* const disk = member.disk.get();
-  const auto& each_ns = member.settings.disk_ns;
+  if (!node.disk) node.disk = std::make_unique<csnake_disk>();
+  csnake_disk* const disk = node.disk.get();
+  const auto& each_ns = node.settings.disk_ns;
   const int64_t now_ns = loop_.now_ns();
   int64_t done_ns = now_ns;
   for (const auto& [work, range] : accesses) {
-    if (each_ns[work] > 0) ++member.counts().paid;
+    if (each_ns[work] > 0) ++node.counts().paid;
     if (work == kRead) done_ns = Larger(done_ns, csnake_disk_read(disk, range, each_ns[kRead], now_ns));
     if (work == kWrite)
       done_ns = Larger(done_ns, csnake_disk_write(disk, range, each_ns[kRead], each_ns[kWrite], now_ns));
@@ -28,14 +28,14 @@ int64_t Disks::Charge(Member& member, const std::vector<DiskAccess>& accesses) c
 
 int64_t Disks::Answer(const Call& call) {
   std::vector<DiskAccess> accesses = AccessesOf(call);
-  if (accesses.empty() && !(call.member().settings.is_stalled && ChangesMetadata(call))) return kGoOn;
+  if (accesses.empty() && !(call.node().settings.is_stalled && ChangesMetadata(call))) return kGoOn;
   // A call that a signal has interrupted keeps its place, so that frequent signals cannot starve it.
   for (auto& [done_ns, waiting] : waiting_)
     if (call.Repeats(waiting.call)) {
       waiting.call = call;
       return kNoAnswer;
     }
-  const int64_t done_ns = Charge(call.member(), accesses);
+  const int64_t done_ns = Charge(call.node(), accesses);
   waiting_.emplace(done_ns, Waiting{call, std::move(accesses)});
   return kNoAnswer;
 }
@@ -44,7 +44,7 @@ int64_t Disks::Advance() {
   for (; !waiting_.empty() && waiting_.begin()->first <= loop_.now_ns(); waiting_.erase(waiting_.begin())) {
     const auto& [call, accesses] = waiting_.begin()->second;
     for (const auto& [work, range] : accesses)
-      call.member().counts().disk[work] += work == kSync ? 1 : static_cast<uint64_t>(range.bytes);
+      call.node().counts().disk[work] += work == kSync ? 1 : static_cast<uint64_t>(range.bytes);
     call.Answer(kGoOn);
   }
   return waiting_.empty() ? kNever : waiting_.begin()->first;
@@ -52,14 +52,14 @@ int64_t Disks::Advance() {
 
 void Disks::Obey() {
   for (const auto& [done_ns, one] : std::exchange(waiting_, {}))
-    waiting_.emplace(one.call.member().HasNewDisk() ? Charge(one.call.member(), one.accesses) : done_ns, one);
+    waiting_.emplace(one.call.node().HasNewDisk() ? Charge(one.call.node(), one.accesses) : done_ns, one);
 }
 
 // Nobody waits for the calls of a process that has ended.
 void Disks::Forget(const Caller& caller) {
   if (std::erase_if(waiting_, [&](const auto& one) { return &one.second.call.caller() == &caller; }) > 0 &&
-      caller.member->disk)
-    csnake_disk_restart(caller.member->disk.get());
+      caller.node->disk)
+    csnake_disk_restart(caller.node->disk.get());
 }
 
 }  // namespace csnake::relay

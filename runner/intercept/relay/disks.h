@@ -1,4 +1,4 @@
-// runner/intercept/relay/disks.h — slow and stalled disks. A call waits first, and is then made by the member itself.
+// runner/intercept/relay/disks.h — slow and stalled disks. A call waits first, and is then made by the node itself.
 //
 // model/disturb/disk.h says how long a call of a slow disk takes. A stall holds every call on a file.
 #pragma once
@@ -26,7 +26,7 @@ class Disks {
     std::vector<DiskAccess> accesses;
   };
 
-  int64_t Charge(Member& member, const std::vector<DiskAccess>& accesses) const;  // Returns when it is done.
+  int64_t Charge(Node& node, const std::vector<DiskAccess>& accesses) const;  // Returns when it is done.
 
   const Loop& loop_;
   std::multimap<int64_t, Waiting> waiting_;  // By that time.

@@ -1,4 +1,4 @@
-// runner/intercept/relay/filter.h — which calls of a member the kernel hands to the relay.
+// runner/intercept/relay/filter.h — which calls of a node the kernel hands to the relay.
 #pragma once
 
 #include <cstdint>

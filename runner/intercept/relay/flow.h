@@ -12,7 +12,7 @@
 
 namespace csnake::relay {
 
-// The relay's socket towards one member.
+// The relay's socket towards one node.
 struct End {
   void Note(uint32_t flags);  // Of epoll, which tells only of changes.
 

@@ -20,7 +20,7 @@ namespace csnake::relay {
 namespace {
 
 struct {
-  int member = -1;
+  int node = -1;
   int line = -1;
   sock_filter code[BPF_MAXINSNS] = {};
   uint16_t length = 0;
@@ -67,14 +67,14 @@ void* Serve(void*) {
 }  // namespace
 
 int PrepareToJoin() {
-  char* text = getenv(kMemberVariable);
+  char* text = getenv(kNodeVariable);
   if (text == nullptr) return 0;
-  own.member = static_cast<int>(strtol(text, &text, 10));
+  own.node = static_cast<int>(strtol(text, &text, 10));
   if (*text != ':') return EINVAL;
   const Descriptor folder(open(text + 1, O_PATH | O_CLOEXEC));
   if (!folder) return errno;
   char name[32];
-  snprintf(name, sizeof name, "%s%d", kFilterFile, own.member);
+  snprintf(name, sizeof name, "%s%d", kFilterFile, own.node);
   const Descriptor filter(openat(*folder, name, O_RDONLY | O_CLOEXEC));
   const ssize_t bytes = filter ? read(*filter, own.code, sizeof own.code) : -1;
   if (bytes < 0) return errno;
@@ -97,7 +97,7 @@ int Join() {
   Descriptor calls(
       Install({own.length, own.code}, SECCOMP_FILTER_FLAG_NEW_LISTENER | SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV));
   if (!calls && errno == EINVAL) calls = Descriptor(Install({own.length, own.code}, SECCOMP_FILTER_FLAG_NEW_LISTENER));
-  return calls && Send(own.line, own.member, *calls) ? 0 : errno;
+  return calls && Send(own.line, own.node, *calls) ? 0 : errno;
 }
 
 }  // namespace csnake::relay

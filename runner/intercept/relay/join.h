@@ -1,7 +1,7 @@
-// runner/intercept/relay/join.h — makes a supervisor's target a member. Part of csnake-supervisor.
+// runner/intercept/relay/join.h — makes a supervisor's target a node. Part of csnake-supervisor.
 //
 // Only the target gets the filter, so that its supervisor can end it when the disk is stalled or the relay is gone.
-// Both functions return 0 or an errno, and do nothing without kMemberVariable.
+// Both functions return 0 or an errno, and do nothing without kNodeVariable.
 #pragma once
 
 namespace csnake::relay {

@@ -1,6 +1,6 @@
-// runner/intercept/relay/line.h — the socket between a member's supervisor and the relay, and what else both need.
+// runner/intercept/relay/line.h — the socket between a node's supervisor and the relay, and what else both need.
 //
-//   supervisor => relay   once: the member's number, with the descriptor at which its calls arrive
+//   supervisor => relay   once: the node's number, with the descriptor at which its calls arrive
 //   relay => supervisor   a thread's id; the answer is an errno, or 0 with a descriptor of its memory
 //                         or the number of a file, with a pidfd of its process; the answer has a copy of that file
 #pragma once
@@ -24,7 +24,7 @@ struct Message {
   int number = 0;
   Descriptor file;
 };
-// A member sends its first message before the relay can answer a call, so the filter lets these flags pass. The last
+// A node sends its first message before the relay can answer a call, so the filter lets these flags pass. The last
 // two mean nothing to a Unix socket.
 inline constexpr int kLineFlags = MSG_NOSIGNAL | MSG_DONTROUTE | MSG_CONFIRM;
 

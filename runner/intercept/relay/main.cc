@@ -16,8 +16,8 @@ namespace {
 class Relay {
  public:
   explicit Relay(Page& page) : page_(page) {
-    for (size_t number = 0; number < page.members; ++number) {
-      members_.push_back({&page, number});
+    for (size_t number = 0; number < page.nodes; ++number) {
+      nodes_.push_back({&page, number});
       char name[32];
       snprintf(name, sizeof name, "%s%zu", kFilterFile, number);
       const Descriptor file(Must(creat(name, S_IRUSR | S_IWUSR), "write a filter"));
@@ -44,7 +44,7 @@ class Relay {
       case Loop::kBell:
         return Obey();
       case Loop::kNewLine:
-        callers_[++newest_].line = Descriptor(Must(accept(*lines_, nullptr, nullptr), "accept a member"));
+        callers_[++newest_].line = Descriptor(Must(accept(*lines_, nullptr, nullptr), "accept a node"));
         return loop_.Watch(*callers_[newest_].line, Loop::kLine, newest_, EPOLLIN | EPOLLONESHOT);
       case Loop::kLine:
         return Admit(event.key);
@@ -61,9 +61,9 @@ class Relay {
   void Obey() {
     if (char ring = 0; read(*bell_, &ring, 1) != 1) return;
     const uint64_t asked = page_.asked;
-    for (Member& member : members_) member.ReadSettings();
+    for (Node& node : nodes_) node.ReadSettings();
     sockets_.LookForUnseen();
-    if (sockets_.sharing() != nullptr && std::ranges::any_of(members_, &Member::HasLinkFault))
+    if (sockets_.sharing() != nullptr && std::ranges::any_of(nodes_, &Node::HasLinkFault))
       sockets_.sharing()->Miss("it shares a port with another server by SO_REUSEPORT; give each its own port");
     bypasses_.Obey();
     datagrams_.Obey();
@@ -77,7 +77,7 @@ class Relay {
     Caller& caller = callers_.at(key);
     auto first = Receive(*caller.line);
     if (!first) return Forget(key);
-    caller.member = &members_.at(static_cast<size_t>(first->number));
+    caller.node = &nodes_.at(static_cast<size_t>(first->number));
     caller.calls = std::move(first->file);
     ioctl(*caller.calls, kSetFlags, kSyncWakeUp);
     loop_.Watch(*caller.calls, Loop::kCalls, key);
@@ -94,7 +94,7 @@ class Relay {
   int64_t AnswerTo(const Call& call) {
     if (IsOwnArchitecture(call.architecture()))
       return IsOfSocket(call.number()) ? sockets_.Answer(call) : disks_.Answer(call);
-    call.member().Miss("it is no 64-bit program");
+    call.node().Miss("it is no 64-bit program");
     return kGoOn;
   }
 
@@ -102,7 +102,7 @@ class Relay {
   Descriptor bell_{Must(open(kBellFile, O_RDWR | O_NONBLOCK), "open its bell")};
   Descriptor lines_{Must(socket(AF_UNIX, SOCK_SEQPACKET, 0), "make a socket")};
   Loop loop_;
-  std::vector<Member> members_;
+  std::vector<Node> nodes_;
   std::map<uint64_t, Caller> callers_;
   uint64_t newest_ = 0;
   Copies copies_;
@@ -112,14 +112,14 @@ class Relay {
     return inodes;
   };
   Streams streams_{loop_, open_sockets_};
-  Bypasses bypasses_{members_, callers_};
-  Datagrams datagrams_{loop_, members_, copies_, bypasses_};
+  Bypasses bypasses_{nodes_, callers_};
+  Datagrams datagrams_{loop_, nodes_, copies_, bypasses_};
   Sockets sockets_{copies_, streams_, datagrams_, bypasses_, open_sockets_};
   Disks disks_{loop_};
 };
 
 // For these calls the relay must hand over a socket, and read the caller's memory.
-int TryAsMember() {
+int TryAsNode() {
   const Descriptor file(Must(socket(AF_INET, SOCK_STREAM, 0), "hand over a socket"));
   const Address own = Address::Of(*file).AsDestination();
   return Must(bind(*file, &own.any, own.size()), "use loopback");
@@ -130,7 +130,7 @@ int TryAsMember() {
 
 int main(int count, char** arguments) {
   using namespace csnake::relay;
-  if (count == 2 && strcmp(arguments[1], kTryArgument) == 0) return TryAsMember();
+  if (count == 2 && strcmp(arguments[1], kTryArgument) == 0) return TryAsNode();
   const Descriptor file(count == 1 ? open(kPageFile, O_RDWR) : -1);
   if (!file || lseek(*file, 0, SEEK_END) != sizeof(Page)) {
     fputs("csnake-relay works only for the csnake beside which it was installed.\n", stderr);

@@ -17,13 +17,13 @@ inline bool HasLinkFault(const Settings& settings) {
          std::ranges::count(settings.cut_to, true) + std::ranges::count(settings.resets, true) > 0;
 }
 
-struct Member {
+struct Node {
   Counts& counts() const { return page->counts[number]; }
 
-  // Tells csnake that faults do not reach all of this member. The first reason stays.
+  // Tells csnake that faults do not reach all of this node. The first reason stays.
   void Miss(const char* because) const {
     if (page->has_missed) return;
-    page->missed_member = number;
+    page->missed_node = number;
     snprintf(page->missed_because, sizeof page->missed_because, "%s", because);
     page->has_missed = true;
   }
@@ -42,7 +42,7 @@ struct Member {
 
   Page* page = nullptr;
   size_t number = 0;
-  Settings settings = {}, before = {};     // `before` the last change of any member.
+  Settings settings = {}, before = {};     // `before` the last change of any node.
   int64_t sent_ns = 0, received_ns = 0;    // Until when the two directions are busy.
   std::unique_ptr<csnake_disk> disk = {};  // Null until it has used its disk.
 };
@@ -74,8 +74,8 @@ struct Link {
     return FreeNs();
   }
 
-  Member* from = nullptr;
-  Member* to = nullptr;
+  Node* from = nullptr;
+  Node* to = nullptr;
 };
 
 }  // namespace csnake::relay

@@ -1,4 +1,4 @@
-// runner/intercept/relay/messages.h — what a member's sendto(), sendmsg() or sendmmsg() wants to send.
+// runner/intercept/relay/messages.h — what a node's sendto(), sendmsg() or sendmmsg() wants to send.
 #pragma once
 
 #include <sys/socket.h>

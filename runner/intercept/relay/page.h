@@ -13,27 +13,27 @@ namespace csnake::relay {
 inline constexpr char kPageFile[] = "page";       // From csnake: a Page.
 inline constexpr char kBellFile[] = "bell";       // From csnake: a named pipe, which gets a byte after each change.
 inline constexpr char kLineFile[] = "line";       // From the relay: the socket at which supervisors join.
-inline constexpr char kFilterFile[] = "filter.";  // From the relay: the seccomp filter of the member with that number.
+inline constexpr char kFilterFile[] = "filter.";  // From the relay: the seccomp filter of the node with that number.
 
-inline constexpr char kMemberVariable[] = "CSNAKE_RELAY";  // "NUMBER:FOLDER" makes a command a member.
-inline constexpr char kTryArgument[] = "--try";            // With it, csnake-relay only makes some calls of a member.
+inline constexpr char kNodeVariable[] = "CSNAKE_RELAY";  // "NUMBER:FOLDER" makes a command a node.
+inline constexpr char kTryArgument[] = "--try";          // With it, csnake-relay only makes some calls of a node.
 
-inline constexpr size_t kMembersMax = 126;  // Each needs a time to live of its own (datagrams.h).
+inline constexpr size_t kNodesMax = 126;  // Each needs a time to live of its own (datagrams.h).
 inline constexpr int64_t kCostBytes = CSNAKE_DISK_COST_BYTES;
 
 enum DiskWork : uint8_t { kRead, kWrite, kSync, kDiskWorks };
 
 // runner/system/links.h explains the settings and the counts.
 struct Settings {
-  bool cut_to[kMembersMax];
-  bool resets[kMembersMax];
+  bool cut_to[kNodesMax];
+  bool resets[kNodesMax];
   int64_t link_ns;  // For kCostBytes.
   int64_t delay_ns;
   std::array<int64_t, kDiskWorks> disk_ns;  // For kCostBytes, or for one sync.
   bool is_stalled;
 };
 
-// How one member reaches another past the relay (bypasses.h).
+// How one node reaches another past the relay (bypasses.h).
 enum Bypass : uint8_t {
   kUnixSocket = 1,
   kMulticast = 2,
@@ -44,21 +44,21 @@ enum Bypass : uint8_t {
 
 struct Counts {
   std::atomic<uint64_t> bytes, sent_bytes, pieces, held, resets, disk[kDiskWorks], stalled, stalled_syncs, paid;
-  std::atomic<uint8_t> bypasses[kMembersMax];  // By the member that it has called: a set of Bypass.
+  std::atomic<uint8_t> bypasses[kNodesMax];  // By the node that it has called: a set of Bypass.
 };
 
 struct Page {
-  size_t members;  // These three are fixed before the relay starts.
+  size_t nodes;  // These three are fixed before the relay starts.
   bool has_links;
-  bool has_disk[kMembersMax];
+  bool has_disk[kNodesMax];
 
   // csnake writes the settings, raises `asked`, rings the bell, and waits until `obeyed` is equal.
-  Settings settings[kMembersMax];
+  Settings settings[kNodesMax];
   std::atomic<uint64_t> asked, obeyed;
 
-  Counts counts[kMembersMax];
-  std::atomic<bool> has_missed;  // The calls of this member, for the reason in this clause:
-  size_t missed_member;
+  Counts counts[kNodesMax];
+  std::atomic<bool> has_missed;  // The calls of this node, for the reason in this clause:
+  size_t missed_node;
   char missed_because[256];
 };
 

@@ -41,7 +41,7 @@ void Sockets::Forget(const Caller& caller) {
 void Sockets::LookForUnseen() const {
   for (const auto& [inode, copy] : copies_)
     if (!copy.is_udp && copy.file && TcpStateOf(*copy.file) != TCP_CLOSE)
-      copy.caller->member->Miss("it connects or listens without a system call, as with io_uring");
+      copy.caller->node->Miss("it connects or listens without a system call, as with io_uring");
 }
 
 int64_t Sockets::Make(const Call& call) {
@@ -70,33 +70,32 @@ int64_t Sockets::Listen(const Call& call, Copies::iterator place) {
   const Address own = Address::Of(*place->second.file);
   for (auto [at, end] = listeners_.equal_range(own.port()); at != end;) {
     const Listener& old = at->second;
-    const bool is_replaced =
-        old.member == &call.member() ? old.address.host() == own.host() : own.FitFor(old.address) > 0;
-    if (is_replaced && old.member != &call.member() && OptionOf(*place->second.file, SOL_SOCKET, SO_REUSEPORT) > 0 &&
+    const bool is_replaced = old.node == &call.node() ? old.address.host() == own.host() : own.FitFor(old.address) > 0;
+    if (is_replaced && old.node != &call.node() && OptionOf(*place->second.file, SOL_SOCKET, SO_REUSEPORT) > 0 &&
         open_sockets_().contains(old.inode))
-      sharing_ = &call.member();
+      sharing_ = &call.node();
     at = is_replaced ? listeners_.erase(at) : std::next(at);
   }
-  listeners_.emplace(own.port(), Listener{own, &call.member(), place->first});
+  listeners_.emplace(own.port(), Listener{own, &call.node(), place->first});
   copies_.erase(place);
   return 0;
 }
 
-Member* Sockets::OwnerOf(const Address& to) const {
-  Member* owner = nullptr;
+Node* Sockets::OwnerOf(const Address& to) const {
+  Node* owner = nullptr;
   int best = 0;
   for (auto [at, end] = listeners_.equal_range(to.port()); at != end; ++at)
     if (const int fit = at->second.address.FitFor(to); fit > best) {
       best = fit;
-      owner = at->second.member;
+      owner = at->second.node;
     }
   return owner != nullptr && to.IsOfThisMachine() ? owner : nullptr;
 }
 
-// The relay also begins a connection that it does not carry. Otherwise a member could listen before the kernel does that.
+// The relay also begins a connection that it does not carry. Otherwise a node could listen before the kernel does that.
 int64_t Sockets::Connect(const Call& call, Copies::iterator place, const Address& to) {
   const int file = *place->second.file;
-  const Link link{&call.member(), OwnerOf(to)};
+  const Link link{&call.node(), OwnerOf(to)};
   const bool crosses = link.to != nullptr && link.to != link.from;
   const int64_t answer = crosses ? streams_.Connect(file, place->first, link, to) : BeginConnect(file, to);
   if (TcpStateOf(file) != TCP_CLOSE)
@@ -125,9 +124,9 @@ void Sockets::NoteUnixSocket(const Call& call, ino_t inode) {
     const std::string name = one.name == 0 ? "" : call.UnixNameAt(one.name, one.name_bytes);
     if (name.empty()) continue;
     if (call.number() == SYS_bind)
-      unix_owners_[name] = &call.member();
+      unix_owners_[name] = &call.node();
     else if (const auto owner = unix_owners_.find(name); owner != unix_owners_.end())
-      bypasses_.Note(inode, {&call.member(), owner->second}, kUnixSocket);
+      bypasses_.Note(inode, {&call.node(), owner->second}, kUnixSocket);
   }
 }
 
@@ -150,7 +149,7 @@ int64_t Sockets::Answer(const Call& call) {
       return kGoOn;
     copy.file = call.CopyOf(call[0]);
     if (!copy.file) {
-      call.member().Miss(
+      call.node().Miss(
           "it uses a socket again after a refusal, and this machine forbids pidfd_getfd; allow SYS_PTRACE");
       return kGoOn;
     }

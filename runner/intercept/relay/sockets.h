@@ -1,4 +1,4 @@
-// runner/intercept/relay/sockets.h — answers the members' calls on sockets, and so knows who listens where.
+// runner/intercept/relay/sockets.h — answers the nodes' calls on sockets, and so knows who listens where.
 #pragma once
 
 #include <map>
@@ -21,13 +21,13 @@ class Sockets {
   int64_t Answer(const Call& call);
   void Forget(const Caller& caller);
   void LookForUnseen() const;  // Sockets that were connected without a call.
-  // A member that listens on the port of another member; null is the rule. The kernel chooses between the two.
-  const Member* sharing() const { return sharing_; }
+  // A node that listens on the port of another node; null is the rule. The kernel chooses between the two.
+  const Node* sharing() const { return sharing_; }
 
  private:
   struct Listener {
     Address address;
-    Member* member;
+    Node* node;
     ino_t inode;
   };
 
@@ -36,7 +36,7 @@ class Sockets {
   int64_t Connect(const Call& call, Copies::iterator place, const Address& to);
   int64_t GivePort(const Call& call, Copy& copy, const Address& address);
   void NoteUnixSocket(const Call& call, ino_t inode);
-  Member* OwnerOf(const Address& to) const;
+  Node* OwnerOf(const Address& to) const;
   void Sweep(uint16_t port);
 
   Copies& copies_;
@@ -44,12 +44,12 @@ class Sockets {
   Datagrams& datagrams_;
   Bypasses& bypasses_;
   OpenSockets open_sockets_;
-  const Member* sharing_ = nullptr;
+  const Node* sharing_ = nullptr;
   // By port. They outlast their sockets, since a cut also hides that a server is down.
   std::multimap<uint16_t, Listener> listeners_;
-  std::set<ino_t> connected_;                   // They send without an address, so their calls need no look.
-  std::map<std::string, Member*> unix_owners_;  // By the name of a Unix socket.
-  size_t sweep_at_ = 0;                         // A number of copies.
+  std::set<ino_t> connected_;                 // They send without an address, so their calls need no look.
+  std::map<std::string, Node*> unix_owners_;  // By the name of a Unix socket.
+  size_t sweep_at_ = 0;                       // A number of copies.
 };
 
 }  // namespace csnake::relay

@@ -1,4 +1,4 @@
-// runner/intercept/relay/streams.h — the TCP connections between members.
+// runner/intercept/relay/streams.h — the TCP connections between nodes.
 //
 //   caller's socket ── door ─▶ near end   ⇄ two flows ⇄   far end ── dial ─▶ the true listener
 //
@@ -18,10 +18,10 @@
 
 namespace csnake::relay {
 
-// Begins to connect a member's socket, and returns the answer to its call. The relay never waits for a listener.
+// Begins to connect a node's socket, and returns the answer to its call. The relay never waits for a listener.
 int64_t BeginConnect(int file, const Address& to);
 
-using OpenSockets = std::function<std::set<ino_t>()>;  // Of all members. The relay does not see a close.
+using OpenSockets = std::function<std::set<ino_t>()>;  // Of all nodes. The relay does not see a close.
 
 class Streams {
  public:
