@@ -7,7 +7,7 @@
 //
 // Campaigns repeat a run three to five times: alone, one unit says nothing about its own noise. Both fits therefore
 // learn a prior from all units of the campaign (empirical Bayes) and the tests lean on it. Formulas and their sources:
-// docs/method.md. The .cc file is the only one here that sees Boost.Math.
+// fca/method.md. The .cc file is the only one here that sees Boost.Math.
 #pragma once
 
 #include <cstddef>

@@ -19,7 +19,7 @@ struct Id {
   auto operator<=>(const Id&) const = default;
 };
 
-using SiteId = Id<struct SiteTag>;          // A fault point; survives edits elsewhere (docs/formats.md#ids).
+using SiteId = Id<struct SiteTag>;          // A fault point; survives edits elsewhere (store/formats.md#ids).
 using FunctionId = Id<struct FunctionTag>;  // Of its name, parameter types and conditions: VariantOf() in site.h.
 
 std::string ToHex(uint64_t value);

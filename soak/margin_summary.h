@@ -8,7 +8,7 @@
 #include <span>
 
 #include "model/code/site.h"
-#include "model/trials/margin_summary.h"
+#include "model/trials/headroom_summary.h"
 #include "store/campaign/sweeps.h"
 
 namespace csnake::soak {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "config/config.h"
-#include "model/trials/margin_summary.h"
+#include "model/trials/headroom_summary.h"
 #include "model/trials/survival.h"
 #include "soak/evidence/table.h"
 #include "soak/findings/conclusions.h"

@@ -4,14 +4,14 @@
 //                                              internal/             internal/  z3/
 //
 // Linking `a->b` (workload s) with `b->c` (workload t) claims that the b which occurred in s could be the b which was
-// injected in t. The levels say how much of that claim is checked (docs/method.md#links); each includes nothing of the
+// injected in t. The levels say how much of that claim is checked (fca/method.md#links); each includes nothing of the
 // others but equal callers, except that kChain includes kPaths.
 // Rule above all: what one real execution showed is never refused. So a state whose own conditions contradict
 // each other (a wrapped integer, a formula that is too coarse) counts as "any state", and so does a list
 // known to be incomplete. Of an edge that fewer than three runs have shown only conditions on stable terms
 // count. Equal callers: up to a function that is called by itself or by its own lambda,
 // which is a loop. Where no caller of the one side is one of the other a link is doubtful, not refused:
-// another run may come by another way (docs/method.md#links). "Any state" links with every state; what is
+// another run may come by another way (fca/method.md#links). "Any state" links with every state; what is
 // known of that other state still holds along the chain.
 // Not here: which edges exist (fca/), which chains are tried (stitcher/). No Z3 type leaves z3/.
 //

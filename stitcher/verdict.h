@@ -2,7 +2,7 @@
 //
 // An error has a threshold: below some load nothing times out, above it everything does. So what comes back at the load
 // of a test says nothing about another load, and a cycle in which delays and errors alternate is plausible whatever its
-// gain. Where nothing switches it is damped (docs/method.md#cycles):
+// gain. Where nothing switches it is damped (fca/method.md#cycles):
 //   - a delay that merely makes another loop iterate more (S+(D)): someone polls, or comes
 //     again because time passes. The
 //     answer grows in proportion, so a measured gain holds at any load; together these hops

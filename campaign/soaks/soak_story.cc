@@ -14,7 +14,7 @@
 #include "model/ids.h"
 #include "model/runs/activity.h"
 #include "model/trials/cause.h"
-#include "model/trials/peers.h"
+#include "model/trials/equal_nodes.h"
 #include "stitcher/clarity.h"
 
 namespace csnake::campaign {

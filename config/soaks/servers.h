@@ -4,7 +4,7 @@
 #include "config/config.h"
 #include "config/entry.h"
 #include "config/soaks/events.h"
-#include "config/soaks/members.h"
+#include "config/soaks/nodes.h"
 
 namespace csnake::config {
 

@@ -4,7 +4,7 @@
 
 #include "config/placeholders.h"
 #include "config/soaks/soak_texts.h"
-#include "model/trials/member.h"
+#include "model/trials/node.h"
 
 namespace csnake::config {
 namespace {

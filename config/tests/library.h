@@ -2,7 +2,7 @@
 //
 //   instrument/library/*.yml (shipped), faults.library (the user's) => ReadLibrary() => LibraryCall => instrument/
 //
-// A table is a YAML list of entries; docs/configuration.md#library-tables says what each key means. To add a key: 1. a member here,
+// A table is a YAML list of entries; docs/code.md#library-tables says what each key means. To add a key: 1. a member here,
 // 2. a row in library.cc, 3. a line in that page, 4. a case in the test.
 //
 // Threads: values only.

@@ -6,7 +6,7 @@
 #include <cmath>
 #include <ranges>
 
-#include "model/trials/peers.h"
+#include "model/trials/equal_nodes.h"
 
 namespace csnake::gate {
 namespace {

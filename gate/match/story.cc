@@ -9,7 +9,7 @@
 #include "model/figures.h"
 #include "model/runs/activity.h"
 #include "model/trials/cause.h"
-#include "model/trials/peers.h"
+#include "model/trials/equal_nodes.h"
 
 namespace csnake::gate {
 namespace {

@@ -3,7 +3,7 @@
 //   words, response files expanded => Parse() => sources to hook, what is linked => one list of words for each step
 //
 // Knows the options of Clang and GCC that take a value; every other word that begins with '-' is an option by itself.
-// docs/building.md has the table "command line form => what happens".
+// docs/code.md has the table "command line form => what happens".
 #pragma once
 
 #include <string>

@@ -6,7 +6,7 @@
  * Layout: one csnake_spool_header in the first 4,096 bytes, then chunks up to `used_bytes`, each starting at a
  * multiple of 4,096 and of the page size with a csnake_spool_chunk, then its slots, then its states. Numbers are little endian and in host
  * layout. A chunk belongs to one thread at a time; when that thread ends another may go on filling it. Readers check
- * every magic, size and index: a spool may end anywhere. See docs/formats.md#spool.
+ * every magic, size and index: a spool may end anywhere. See store/formats.md#spool.
  */
 #ifndef CSNAKE_RUNTIME_SPOOL_H_
 #define CSNAKE_RUNTIME_SPOOL_H_

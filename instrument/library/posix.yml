@@ -1,4 +1,4 @@
-# libc and POSIX. One entry a line; docs/configuration.md#library-tables says what the keys mean.
+# libc and POSIX. One entry a line; docs/code.md#library-tables says what the keys mean.
 
 # Sockets. What a non-blocking socket answers when it must wait is usual. `slow`: a disk, a network or a name server may keep the call waiting.
 - {call: socket, from: sys/socket.h, returns: -1, errno: EMFILE}

@@ -3,7 +3,7 @@
 //
 //   fsync(fd)   (csnake_call(F, S), fsync(fd))
 //
-// Calls are counted like iterations, and a fault of kind `delay` sleeps before them (docs/fault-points.md#delays). A comma keeps
+// Calls are counted like iterations, and a fault of kind `delay` sleeps before them (docs/code.md#sites). A comma keeps
 // the type and value category of the call behind it.
 #include "instrument/rewrite/function_rewriter.h"
 #include "instrument/sites/loop_kinds.h"

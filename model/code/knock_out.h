@@ -1,4 +1,4 @@
-// model/code/knock_out.h — which sites a soak trial can switch off (docs/fault-points.md#ablations).
+// model/code/knock_out.h — which sites a soak trial can switch off (docs/code.md#sites#ablations).
 #pragma once
 
 #include "model/code/asynchronous.h"

@@ -65,7 +65,7 @@ std::set<std::string> ValuesOfClocks(const Across& across);
 // Functions that answer yes or no and only look. What has no entry in `looks` acts, and so does who calls it.
 std::set<std::string> Predicates(const std::map<std::string, Look>& looks);
 
-// The text form (docs/formats.md#catalogue). Errors: kCorrupt, naming the record.
+// The text form (store/formats.md#catalogue). Errors: kCorrupt, naming the record.
 std::string Encode(const Across& across);
 bool IsAcross(std::string_view text);  // By its first line; else it is a catalogue's.
 Result<Across> DecodeAcross(std::string_view text);

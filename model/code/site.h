@@ -110,7 +110,7 @@ struct Catalogue {
   bool operator==(const Catalogue&) const = default;
 };
 
-// The text that the instrumenter embeds in an object file, one record a line; docs/formats.md#catalogue.
+// The text that the instrumenter embeds in an object file, one record a line; store/formats.md#catalogue.
 std::string Encode(const Catalogue& catalogue);
 // Reads versions 4 and 5. Errors: kCorrupt with the line number.
 Result<Catalogue> DecodeCatalogue(std::string_view text);

@@ -1,6 +1,6 @@
 // model/disturb/cluster.h — the actions of which triggers are made.
 //
-// A node is a server or the load (model/trials/member.h). For a kind that takes programs it may be the event's program.
+// A node is a server or the load (model/trials/node.h). For a kind that takes programs it may be the event's program.
 #pragma once
 
 #include <cstdint>

@@ -14,7 +14,7 @@
 
 namespace csnake::model {
 
-// docs/method.md#kinds-of-edges tells them apart.
+// fca/method.md#kinds-of-edges tells them apart.
 enum class EdgeType : uint8_t {
   kErrorByDelay = 1,
   kGrowthByDelay = 2,
@@ -76,7 +76,7 @@ struct Edge {
   int plain_with = 0;
   double injected_mean = 0;  // Occurrences or iterations per run, length-normalised where the loop is periodic.
   double plain_mean = 0;
-  // Of the test named in docs/method.md, Benjamini-Hochberg over the campaign.
+  // Of the test named in fca/method.md, Benjamini-Hochberg over the campaign.
   double q = 1;
   States cause_states;              // Of the injections.
   States effect_states;             // Of the extra occurrences.

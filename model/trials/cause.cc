@@ -7,7 +7,7 @@
 
 #include "model/ids.h"
 #include "model/runs/activity.h"
-#include "model/trials/peers.h"
+#include "model/trials/equal_nodes.h"
 
 namespace csnake::model {
 namespace {

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "model/trials/margin_summary.h"
+#include "model/trials/headroom_summary.h"
 #include "model/trials/soak.h"
 
 namespace csnake::model {

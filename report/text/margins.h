@@ -7,7 +7,7 @@
 #include <string>
 
 #include "model/code/site.h"
-#include "model/trials/margin_summary.h"
+#include "model/trials/headroom_summary.h"
 
 namespace csnake::report {
 

@@ -11,7 +11,7 @@
 #include "config/soaks/soak_texts.h"
 #include "config/soaks/timeouts.h"
 #include "instrument/hooks/spool.h"
-#include "model/trials/member.h"
+#include "model/trials/node.h"
 #include "runner/health/health_pattern.h"
 #include "runner/process/run_directories.h"
 #include "runner/programs.h"

@@ -5,7 +5,7 @@
 
 #include "config/soaks/schedule.h"
 #include "config/soaks/victims.h"
-#include "model/trials/member.h"
+#include "model/trials/node.h"
 #include "runner/system/links.h"
 #include "runner/system/questions.h"
 

@@ -9,7 +9,7 @@
 
 #include "config/paths.h"
 #include "model/runs/activity.h"
-#include "model/trials/peers.h"
+#include "model/trials/equal_nodes.h"
 #include "runner/programs.h"
 #include "runner/system/soak_signals.h"
 #include "store/programs/binary_catalogue.h"

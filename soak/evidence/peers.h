@@ -1,11 +1,11 @@
-// soak/evidence/peers.h — what trials show, in whichever of several equal members (model/trials/peers.h). Pure.
+// soak/evidence/peers.h — what trials show, in whichever of several equal members (model/trials/equal_nodes.h). Pure.
 #pragma once
 
 #include <algorithm>
 #include <optional>
 #include <vector>
 
-#include "model/trials/peers.h"
+#include "model/trials/equal_nodes.h"
 #include "soak/evidence/trials.h"
 
 namespace csnake::soak {

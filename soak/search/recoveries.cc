@@ -8,7 +8,7 @@
 #include "config/soaks/find_event.h"
 #include "config/soaks/victims.h"
 #include "model/disturb/stress.h"
-#include "model/trials/peers.h"
+#include "model/trials/equal_nodes.h"
 #include "soak/judge/levels.h"
 #include "soak/tuning.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "model/runs/activity.h"
-#include "model/trials/peers.h"
+#include "model/trials/equal_nodes.h"
 #include "soak/obstacles.h"
 
 namespace csnake::soak {

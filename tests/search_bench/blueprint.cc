@@ -5,7 +5,7 @@
 #include <sstream>
 #include <stdexcept>
 
-#include "model/trials/peers.h"
+#include "model/trials/equal_nodes.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::search_bench {

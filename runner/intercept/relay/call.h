@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "runner/intercept/relay/line.h"
-#include "runner/intercept/relay/member.h"
+#include "runner/intercept/relay/node.h"
 
 namespace csnake::relay {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "runner/intercept/relay/loop.h"
-#include "runner/intercept/relay/member.h"
+#include "runner/intercept/relay/node.h"
 
 namespace csnake::relay {
 

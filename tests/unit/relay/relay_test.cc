@@ -7,7 +7,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "model/trials/member.h"
+#include "model/trials/node.h"
 #include "runner/intercept/activity/page.h"
 #include "runner/intercept/keeper/preload.h"
 #include "runner/process/process_tree.h"

@@ -1,4 +1,4 @@
-// model/trials/member.h — a node of a system is one of its servers, or its load.
+// model/trials/node.h — a node of a system is one of its servers, or its load.
 #pragma once
 
 #include <string_view>

@@ -1,4 +1,4 @@
-// runner/intercept/relay/member.h — a server or the load, and the link from one to another.
+// runner/intercept/relay/node.h — a server or the load, and the link from one to another.
 #pragma once
 
 #include <algorithm>

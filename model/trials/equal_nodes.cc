@@ -1,4 +1,4 @@
-#include "model/trials/peers.h"
+#include "model/trials/equal_nodes.h"
 
 #include "model/runs/activity.h"
 

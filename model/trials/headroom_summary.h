@@ -1,4 +1,4 @@
-// model/trials/margin_summary.h — what the soaks as configured show about time-outs and limits, with an outage or without.
+// model/trials/headroom_summary.h — what the soaks as configured show about time-outs and limits, with an outage or without.
 #pragma once
 
 #include <cstddef>

@@ -1,9 +1,9 @@
-// config/soaks/members.h — equal nodes of a cluster, which csnake.yml writes once. Private to config/.
+// config/soaks/nodes.h — equal nodes of a cluster, which csnake.yml writes once. Private to config/.
 //
 //   a soak with {name: m, count: 3} => Nodes => the same soak as if m1, m2 and m3 were written out
 //
 // Each value keeps its place in the file, so the readers of a soak need not know of groups. A soak without a `count`
-// stays as it is. docs/soaks.md#equal-members has the keys and placeholders.
+// stays as it is. docs/soaks.md#nodes has the keys and placeholders.
 #pragma once
 
 #include <cstddef>

@@ -1,4 +1,4 @@
-#include "config/soaks/members.h"
+#include "config/soaks/nodes.h"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-// model/trials/peers.h — the equal nodes of a cluster. Chance decides which of them leads, so the first stands for all
+// model/trials/equal_nodes.h — the equal nodes of a cluster. Chance decides which of them leads, so the first stands for all
 // wherever findings are named or compared.
 //
 // The catalogue holds them: Site::asks of a node's connections is the first node. Pure.
