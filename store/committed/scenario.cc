@@ -7,7 +7,7 @@
 namespace csnake::store {
 
 SoakKey SoakKeyOf(const model::SoakSetup& setup) {
-  if (const auto held = model::HeldTestOf(setup)) return {.held_test = held->test};
+  if (const auto& held = setup.held) return {.held_test = held->test};
   return {setup.name, setup.settings};
 }
 
