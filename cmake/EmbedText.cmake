@@ -1,4 +1,4 @@
-# cmake -DFILE=text -DHEADER=room/name.h -DFUNCTION=csnake::room::Name -DOUT=file.cc -P EmbedText.cmake: a file as a function
+# cmake -DFILE=text -DHEADER=module/name.h -DFUNCTION=csnake::module::Name -DOUT=file.cc -P EmbedText.cmake: a file as a function
 # that returns its text.
 file(READ ${FILE} content)
 string(REGEX REPLACE "::[^:]+$" "" namespace ${FUNCTION})

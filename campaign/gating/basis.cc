@@ -13,7 +13,6 @@
 #include "campaign/tests/single_runs.h"
 #include "model/shard.h"
 #include "model/trials/configured.h"
-#include "runner/intercept/keeper/own_clocks.h"
 #include "runner/system/soak.h"
 #include "soak/evidence/confirm.h"
 #include "soak/findings/conclusions.h"
@@ -88,8 +87,9 @@ Result<void> AddExperiments(const config::Config& config, const store::Campaign&
 
 void AddTrials(const model::Catalogue& catalogue, std::span<const Trial> trials, model::SoakBasis& soak) {
   for (const Trial& trial : trials) {
-    for (const std::string& remark : trial.remarks)
-      if (remark.ends_with(runner::kOwnClockAdvice) && std::ranges::count(soak.notes, remark) == 0)
+    for (const std::string& suspect : trial.own_clocks.suspects)
+      if (const std::string remark = trial.own_clocks.RemarkOn(suspect);
+          trial.own_clocks.is_unchecked && std::ranges::count(soak.notes, remark) == 0)
         soak.notes.push_back(remark);
     if (trial.trigger.IsNothing() || !trial.knocked_out.empty()) continue;
     if (trial.outcome == Outcome::kNotMade)

@@ -280,7 +280,7 @@ class Session {
       agenda_.KeepRealTime(task.plan.setup, *sites_.Now());
     if (std::string how = HowClocksDiffer(trial, agenda_.SearchIn(task.plan.setup).table());
         !how.empty() && config_.clock != "simulated") {
-      record->needs_real_time = std::move(how);
+      record->needs_real_time = record->own_clocks.difference = std::move(how);
       trial = Judge(*record);
       ended_ = begins_anew_ = true;
     }

@@ -7,8 +7,8 @@
 #include <set>
 #include <tuple>
 
-#include "campaign/soaks/unmeasured_outages.h"
 #include "campaign/soaks/put_to_test.h"
+#include "campaign/soaks/unmeasured_outages.h"
 #include "campaign/tuning.h"
 #include "model/disturb/production.h"
 #include "model/ids.h"
@@ -75,7 +75,7 @@ std::string FingerprintOf(const model::Catalogue& catalogue, const model::Confir
 void LeadWith(const std::vector<Fault>& story, model::Confirmation& outage) {
   std::ranges::stable_partition(outage.work,
                                 [&](const model::Rate& rate) { return std::ranges::count(story, rate.fault) > 0; });
-  if (!IsUnmeasured(outage)) return;
+  if (outage.IsMeasured()) return;
   std::ranges::stable_partition(outage.course.rates, [&](const model::RateLine& rate) {
     return !rate.fault || (model::IsError(rate.fault->kind) && std::ranges::count(story, *rate.fault) > 0);
   });
@@ -108,7 +108,7 @@ void AddSoaks(const model::Catalogue& catalogue, soak::Conclusions conclusions, 
   for (size_t i = 0; i < findings.confirmations.size(); ++i) {
     const model::Confirmation& outage = findings.confirmations[i];
     const Verdict verdict = outage.IsConditional() ? Verdict::kConditional : Verdict::kConfirmed;
-    if (const auto place = (IsUnmeasured(outage) ? PersistingCycleOf : CycleOf)(catalogue, findings, outage)) {
+    if (const auto place = (!outage.IsMeasured() ? PersistingCycleOf : CycleOf)(catalogue, findings, outage)) {
       LeadWith(MeasuredFaults(findings, findings.cycles[findings.clusters[place->cluster].cycles[place->cycle]]),
                findings.confirmations[i]);
       // The same cascade under another load: it stands there once for each.

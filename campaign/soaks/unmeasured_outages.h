@@ -19,10 +19,6 @@ struct Place {
   size_t cycle = 0;  // In Cluster::cycles.
 };
 
-inline bool IsUnmeasured(const model::Confirmation& outage) {
-  return outage.knock_outs == 0 && outage.prevented_by.empty() && outage.failures.empty() && outage.work.empty();
-}
-
 // The faults that were really made or seen: structural hops follow from the code.
 std::vector<model::Fault> MeasuredFaults(const model::Findings& findings, const model::Cycle& cycle);
 

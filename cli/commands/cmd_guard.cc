@@ -88,10 +88,9 @@ bool HasAllOrdinary(const gate::Guard& guard, const model::Catalogue& catalogue)
 }
 
 std::string AdviceOn(const model::Condition& condition, const soak::Asked& answer) {
-  const std::string& why = answer.why;
   if (answer.last.caveat == model::Caveat::kIdleStress)
     return "; if the fix does without that loop, this guard has done its job";
-  if (!condition.slowed_in.empty() && why.contains("has no process " + condition.slowed_in))
+  if (answer.last.caveat == model::Caveat::kNoSuchProcess)
     return "; the guard's slowed_in has to name a process of the soak";
   return condition.IsNone() ? "" : "; this machine may be too slow for the guard's stress setting";
 }

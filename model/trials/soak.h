@@ -391,7 +391,7 @@ struct Confirmation {
   int shortest = 0, shortest_of = 0;  // Instances with `trigger` itself: stayed down, of so many.
 
   // Whether its trials have rates, or ablations were made. Otherwise only `persists` tells what sustains it.
-  bool IsMeasured() const { return knock_outs > 0 || !failures.empty() || !work.empty(); }
+  bool IsMeasured() const { return knock_outs > 0 || !prevented_by.empty() || !failures.empty() || !work.empty(); }
   // Whether it needs a cost, another scale, or more than the configured rate.
   bool IsConditional() const {
     const Condition& condition = setup.condition;

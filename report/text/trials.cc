@@ -11,6 +11,7 @@
 #include "model/ids.h"
 #include "model/runs/activity.h"
 #include "model/trials/held_test.h"
+#include "model/trials/times.h"
 #include "report/internal/activity_phrase.h"
 #include "report/internal/characters.h"
 #include "report/internal/vulnerability_phrase.h"
@@ -64,8 +65,8 @@ std::string Heading(const model::Catalogue& catalogue, const model::Trial& trial
   const std::string what = fmt::format("{}{}: {}", trial.fresh ? "fresh " : "", NameOf(catalogue, trial.setup),
                                        WhatWasDone(catalogue, trial));
   return fmt::format("{:<18} {:>6}  {}  {:<9}  {}\n", measured ? "measured" : model::ToName(trial.outcome),
-                     recovered ? FormatSpan(trial.recovery_ns) : "", IdOf(trial), model::ToName(trial.role),
-                     OneLine(what));
+                     recovered ? FormatSpan(model::TimesOf(trial).recovery_ns) : "", IdOf(trial),
+                     model::ToName(trial.role), OneLine(what));
 }
 
 std::string Findings(const model::Catalogue& catalogue, const model::Trial& trial, bool whole) {

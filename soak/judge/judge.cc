@@ -309,6 +309,8 @@ std::optional<TrialOutcome> Spoiled(const Measures& measures) {
   if (record.not_made.empty()) return std::nullopt;
   if (measures.Length(all) >= kQuietNs && measures.IsFrozen(all.Part(1, 2)))
     return Void("the soak stood still without a trigger: it ran, but reached no fault point any more");
+  if (record.lacks_process)
+    return TrialOutcome{.outcome = Outcome::kNotMade, .note = record.not_made, .caveat = Caveat::kNoSuchProcess};
   const bool is_idle = IsRamp(record.plan) && model::IsActivity(*record.plan.trigger.fault) && LacksCost(record);
   return TrialOutcome{
       .outcome = Outcome::kNotMade, .note = record.not_made, .caveat = is_idle ? Caveat::kIdleStress : Caveat::kNone};
@@ -370,6 +372,7 @@ std::optional<TrialOutcome> VerdictOn(const Measures& measures, const Observatio
 void AddRemarks(const Measures& measures, model::Trial& trial) {
   if (trial.outcome == Outcome::kNotMade) return;
   trial.remarks = measures.record().remarks;
+  trial.own_clocks = measures.record().own_clocks;
   if (const std::string& why = measures.record().needs_real_time; !why.empty())
     trial.remarks.push_back("it was made in real time: " + why);
   if (model::IsBack(trial.outcome) && !IsBrief(trial) && !trial.trigger.IsNothing() &&

@@ -6,7 +6,6 @@
 #include <string_view>
 #include <utility>
 
-#include "model/trials/own_clock.h"
 #include "soak/judge/levels.h"
 #include "soak/search/events.h"
 #include "soak/tuning.h"
@@ -17,16 +16,13 @@ namespace {
 using model::Clock;
 using model::Trial;
 
-// Stored trials are recognised by these words.
-constexpr std::string_view kDiffer = "a trial differs between the two clocks: ";
 // Two runs on one clock may differ by a split vote, which doubles a time, and by a client's pause between its attempts.
 constexpr int64_t kLongerTimes = 2, kLongerNs = 5 * kSecond;
 
 // As "bin/server may read the cycle counter (rdtsc)". Empty is the rule.
 std::string_view SuspectOf(const Trial& trial) {
-  for (const std::string_view remark : trial.remarks)
-    if (remark.ends_with(model::kOwnClockCheck)) return remark.substr(0, remark.size() - model::kOwnClockCheck.size());
-  return "";
+  const model::OwnClocks& clocks = trial.own_clocks;
+  return clocks.is_unchecked || clocks.suspects.empty() ? std::string_view() : clocks.suspects.front();
 }
 
 bool IsComparable(const Trial& trial) {
@@ -92,15 +88,13 @@ std::string HowClocksDiffer(const Trial& trial, const Table& table) {
     how = HowTrialsDiffer(*other, trial);
     if (how.empty()) break;
   }
-  return how.empty() ? "" : fmt::format("{}{}, and {}", kDiffer, how, suspect);
+  return how.empty() ? "" : fmt::format("a trial differs between the two clocks: {}, and {}", how, suspect);
 }
 
 std::map<model::SoakSetup, std::string> OwnClocksIn(std::span<const Trial> trials) {
   std::map<model::SoakSetup, std::string> soaks;
   for (const Trial& trial : trials)
-    for (const std::string& remark : trial.remarks)
-      if (const size_t at = remark.find(kDiffer); at != std::string::npos)
-        soaks.emplace(trial.setup, remark.substr(at));
+    if (!trial.own_clocks.difference.empty()) soaks.emplace(trial.setup, trial.own_clocks.difference);
   return soaks;
 }
 

@@ -116,6 +116,10 @@ void AddWindow(schema::Trial& trial) {
   trial.set_is_slow(HasRole(trial, TrialRole::kLongWatch) && EndedAs(trial, Outcome::kRecovered) &&
                     !trial.setup().has_condition() && trial.recovery_ns() > 10 * kOneSecondNs);
   RenameOutcome(trial);
+  // Its repeated work was seen but has no rate, and no ablation can be asked of it.
+  if (trial.earlier() && EndedAs(trial, Outcome::kStayed))
+    trial.set_hides_work(std::ranges::count(trial.persists(), uint32_t{std::to_underlying(model::Kind::kDelay)},
+                                            &schema::Fault::kind) > 0);
   AddDips(trial);
   // A shorter calm time would make a gate ask for its required trials again.
   SetWindow(60 * kOneSecondNs, std::max<int64_t>(1, trial.watched_ns()), trial);

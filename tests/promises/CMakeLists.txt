@@ -14,5 +14,5 @@ csnake_promise_test(guard slow stored_test.py Slow)
 set_tests_properties(promises.interface PROPERTIES LABELS "scenario;timed" RUN_SERIAL ON)
 set_tests_properties(promises.guard PROPERTIES RUN_SERIAL ON)
 
-csnake_unit_test(matching SOURCES matching_test.cc records_test.cc LINK csnake::soak csnake::campaign csnake::gate csnake::report csnake_test_support)
+csnake_unit_test(matching SOURCES matching_test.cc records_test.cc LINK csnake::soak csnake::campaign csnake::gate csnake_schema csnake::report csnake_test_support)
 target_compile_definitions(matching_test PRIVATE CSNAKE_STORED="${CMAKE_CURRENT_SOURCE_DIR}/stored")

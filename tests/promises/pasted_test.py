@@ -9,7 +9,7 @@ from pathlib import Path
 
 from workspace import SOURCE, csnake, servers_project
 
-ROOMS = "campaign cli config gate report runner soak store".split()
+MODULES = "campaign cli config gate report runner soak store".split()
 USAGE_ERROR = re.compile(r"lists its options|lists the commands|; did you")
 
 
@@ -21,7 +21,7 @@ def literals(file: Path) -> Iterator[str]:
 
 def suggested() -> set[str]:
     """Returns the commands in backquotes. A value that the message fills in becomes 1."""
-    return {command.replace("{}", "1").split(" > ")[0] for room in ROOMS for file in (SOURCE / room).rglob("*.cc")
+    return {command.replace("{}", "1").split(" > ")[0] for module in MODULES for file in (SOURCE / module).rglob("*.cc")
             for text in literals(file) for command in re.findall(r"`(csnake [^`]+)`", text)}
 
 

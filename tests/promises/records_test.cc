@@ -7,17 +7,32 @@
 #include <sstream>
 #include <string>
 
+#include "schema.pb.h"
 #include "soak/judge/judge.h"
 #include "store/campaign/convert.h"
 
 namespace csnake {
 namespace {
 
+// Writing a record again gives its bytes, apart from the fields that the upgrade adds or replaces.
+void ExpectSameFields(const std::string& old_bytes, const std::string& new_bytes) {
+  store::schema::TrialRecord old, today;
+  ASSERT_TRUE(old.ParseFromString(old_bytes) && today.ParseFromString(new_bytes));
+  if (!old.has_window()) today.clear_window();
+  if (!old.has_usual_dips()) today.clear_usual_dips();
+  today.clear_own_clocks();
+  EXPECT_LE(old.setup().condition().clock_factor(), 1);
+  old.mutable_setup()->mutable_condition()->clear_clock_factor();
+  old.clear_least_watch_ns();
+  EXPECT_TRUE(today.SerializeAsString() == old.SerializeAsString());
+}
+
 model::TrialRecord OpenWhole(const std::filesystem::path& file) {
   std::ostringstream bytes;
   bytes << std::ifstream(file, std::ios::binary).rdbuf();
   model::TrialRecord record = store::DecodeTrialRecord(bytes.str(), file.string()).value();
-  EXPECT_TRUE(store::EncodeTrialRecord(record) == bytes.str()) << file;
+  SCOPED_TRACE(file.string());
+  ExpectSameFields(bytes.str(), store::EncodeTrialRecord(record));
   return record;
 }
 

@@ -3,6 +3,7 @@
 #include <cmath>
 #include <limits>
 
+#include "model/trials/times.h"
 #include "report/explorer/api/answers.h"
 #include "report/formats/json_parts.h"
 #include "report/text/condition.h"
@@ -110,7 +111,7 @@ Value TrialValue(const model::Catalogue& catalogue, const model::Trial& trial, b
                 {"outcome", model::ToName(trial.outcome)},
                 {"watched_ms", InMilliseconds(trial.watched_ns)}};
   json.update(Value(report::TrialDetailsJson(catalogue, trial)));
-  if (model::IsBack(trial.outcome)) json["recovery_ms"] = InMilliseconds(trial.recovery_ns);
+  if (model::IsBack(trial.outcome)) json["recovery_ms"] = InMilliseconds(model::TimesOf(trial).recovery_ns);
   if (!trial.setup.condition.IsNone()) json["under"] = report::PhraseOf(catalogue, trial.setup.condition);
   if (trial.borne && trial.role == model::TrialRole::kCapacity)
     json["bore"] = report::WordsOf(*trial.borne, trial.trigger);

@@ -15,7 +15,7 @@ model::Trial MadeFrom(const model::TrialPlan& plan, Outcome outcome) {
 }
 
 TEST(HeldTest, SetupNamesTheTestAndIsNoSoakOfTheSameName) {
-  EXPECT_EQ(model::HeldTestOf(model::SetupOf(kLoading.held)), kLoading.held);
+  EXPECT_EQ(model::SetupOf(kLoading.held).held, kLoading.held);
   EXPECT_FALSE(model::IsHeldTest({std::string(model::kHeldTest), {{"test", "sync"}}}));
 }
 
@@ -23,10 +23,9 @@ TEST(HeldTest, SetupKeepsTheNetworkAndTheLoweredLimit) {
   model::HeldTest held = kLoading.held;
   held.has_own_network = true;
   held.limit = {{model::SiteId{UINT64_MAX}, model::Kind::kDetector, 1}, UINT64_MAX - 1, 1 << 28, 700'000};
-  model::SoakSetup setup = model::SetupOf(held);
-  EXPECT_EQ(model::HeldTestOf(setup), held);
-  setup.settings.at("the limit") = "damaged";
-  EXPECT_FALSE(model::IsHeldTest(setup));
+  const model::SoakSetup setup = model::Under({.rate = 2}, model::SetupOf(held));
+  EXPECT_EQ(model::AsConfigured(setup).held, held);
+  EXPECT_EQ(model::LoweredLimitOf(setup), held.limit);
 }
 
 // Site 1 is a limit and site 2 a timeout. Each delay of 8 s has used up a hundredth of a check's headroom.

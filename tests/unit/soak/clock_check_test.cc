@@ -5,7 +5,6 @@
 
 #include <vector>
 
-#include "runner/intercept/keeper/own_clocks.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -22,7 +21,7 @@ Trial Recovered(const model::TrialPlan& plan, Clock clock, int64_t down_s) {
   trial.window.calm_ns = kUsualTimeoutNs;
   trial.clock = clock;
   trial.unavailable_ns = down_s * kSecond;
-  if (clock == Clock::kSimulated) trial.remarks = {"desk may read rdtsc" + std::string(runner::kOwnClockCheck)};
+  if (clock == Clock::kSimulated) trial.own_clocks.suspects = {"desk may read rdtsc"};
   return trial;
 }
 
@@ -38,7 +37,7 @@ std::vector<Trial> RealTrialsOfRequiredSet(bool is_suspect) {
     Trial trial = Recovered(open->plan, open->is_scenario ? open->plan.clock : Clock::kSimulated,
                             open->plan.trigger.event == "pause b" ? 6 : 0);
     trial.made_ns = made;
-    if (!is_suspect) trial.remarks.clear();
+    if (!is_suspect) trial.own_clocks = {};
     trials.push_back(trial);
   }
   std::erase_if(trials, [](const Trial& trial) { return trial.clock == Clock::kSimulated; });
@@ -65,7 +64,7 @@ TEST(ClockCheck, AnotherOutcomeOrDowntimeIsADifferenceAndASplitVoteIsNone) {
   EXPECT_TRUE(why.ends_with("recovers only in simulated time, and desk may read rdtsc")) << why;
 
   EXPECT_TRUE(OwnClocksIn(std::vector{down}).empty());
-  down.remarks = {"it was made in real time: " + why};
+  down.own_clocks.difference = why;
   EXPECT_EQ(OwnClocksIn(std::vector{down}).at(Desk()), why);
 
   simulated[0].remarks.clear();

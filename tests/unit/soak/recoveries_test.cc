@@ -6,7 +6,7 @@
 #include <deque>
 
 #include "model/runs/activity.h"
-#include "model/trials/peers.h"
+#include "model/trials/equal_nodes.h"
 #include "soak/axes/stress.h"
 #include "soak/findings/outages.h"
 #include "soak/follow/shrink.h"
