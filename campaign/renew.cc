@@ -56,8 +56,8 @@ Result<runner::Project> ReadProject(const config::Config& config, const store::C
 std::string Tell(const Affected& affected) {
   const std::string text =
       affected.functions == 0
-          ? "no code with fault points changed, nor what it uses"
-          : fmt::format("{} functions with fault points changed or use what changed, which concerns {} faults",
+          ? "no code with sites changed, nor what it uses"
+          : fmt::format("{} functions with sites changed or use what changed, which concerns {} faults",
                         affected.functions, affected.sites.size());
   return text +
          (affected.changed_tests.empty() ? "" : fmt::format("; {} tests changed", affected.changed_tests.size()));

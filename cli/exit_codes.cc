@@ -17,7 +17,7 @@ constexpr auto kMeanings = std::to_array<ExitMeaning>({
     {kUsage, "The command line or an input file is wrong, or the programs are not those of the stored campaign."},
     {kInconclusive, "Inconclusive: something could not be checked, run or written. The message says why."},
     {kRed, "The tests fail without any fault. Fix them, or leave them out."},
-    {kNothing, "There is nothing to test: no fault point, no test, or an empty selection."},
+    {kNothing, "There is nothing to test: no site, no test, or an empty selection."},
     {kDefect, "CSnake has a defect. Please report it with the message."},
     {kInterruptedExit, "Ctrl-C interrupted the command. Run the same command again to continue."},
     {kTerminatedExit, "SIGTERM interrupted the command. Run the same command again to continue."},

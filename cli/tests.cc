@@ -48,8 +48,7 @@ void AimFlags::Add(CLI::App& app) {
       ->check(CLI::IsMember({"throw", "error_return", "library_error", "negation", "detector", "delay"}));
   app.add_option("--file", aim.file, "Only faults in files that match this pattern")->type_name("GLOB");
   app.add_option("--function", aim.function, "Only faults in functions that match this pattern")->type_name("GLOB");
-  app.add_option("--fault", aim.faults,
-                 "Only this fault point: its id from `csnake sites list`, or a prefix; repeatable")
+  app.add_option("--fault", aim.faults, "Only this site: its id from `csnake sites list`, or a prefix; repeatable")
       ->type_name("ID");
   AddShard(app, shard);
 }

@@ -2,7 +2,7 @@
 #
 #   cmake -DROOT=<tree> -P check_references.cmake
 #
-# Pointers are: paths from the root in any text (`fca/between.h`, `docs/method.md#gain`), and the relative links and
+# Pointers are: paths from the root in any text (`fca/between.h`, `fca/method.md#cycles`), and the relative links and
 # pictures of every Markdown file; addresses of other hosts are not fetched. Sections have titles, not numbers:
 # "method 3" is refused, because nothing says when it stops being true.
 cmake_minimum_required(VERSION 4.4)
@@ -95,7 +95,7 @@ foreach(file IN LISTS files)
   endif()
   string(REGEX MATCHALL "([Mm]ethod|method[.]md,) [0-9]+" found "${text}")
   foreach(pointer IN LISTS found)
-    string(APPEND violations "\n${file}: ${pointer}\n  Sections have no numbers: name the title, as in docs/method.md#gain.\n")
+    string(APPEND violations "\n${file}: ${pointer}\n  Sections have no numbers: name the title, as in fca/method.md#cycles.\n")
   endforeach()
 endforeach()
 

@@ -16,31 +16,32 @@
 namespace csnake::soak {
 namespace {
 
-using model::SeenMargin;
-using Seen = std::vector<SeenMargin>;
+using model::SeenHeadroom;
+using Seen = std::vector<SeenHeadroom>;
 
-double Nearness(const SeenMargin& seen) { return NearnessOf(seen.margin); }
+double Nearness(const SeenHeadroom& seen) { return NearnessOf(seen.margin); }
 
 // A trigger that leaves a margin alone comes near by chance at times, so one that tells a length is preferred.
-const SeenMargin& Nearest(const Seen& trials) {
+const SeenHeadroom& Nearest(const Seen& trials) {
   return *std::ranges::max_element(
-      trials, {}, [](const SeenMargin& seen) { return std::pair(seen.margin.fires_after_ns > 0, Nearness(seen)); });
+      trials, {}, [](const SeenHeadroom& seen) { return std::pair(seen.margin.fires_after_ns > 0, Nearness(seen)); });
 }
 
-void Add(Seen trials, model::MarginSummary& summary) {
-  if (std::ranges::none_of(trials, [](const SeenMargin& seen) { return Nearness(seen) == 1; })) {
-    const SeenMargin& nearest = Nearest(trials);
+void Add(Seen trials, model::HeadroomSummary& summary) {
+  if (std::ranges::none_of(trials, [](const SeenHeadroom& seen) { return Nearness(seen) == 1; })) {
+    const SeenHeadroom& nearest = Nearest(trials);
     if (Nearness(nearest) == kUnmeasured)
       summary.unmeasured.push_back(nearest.margin.fault);
     else
       summary.nearest.push_back(nearest);
     return;
   }
-  std::erase_if(
-      trials, [](const SeenMargin& seen) { return seen.margin.under_trigger < 1 || seen.margin.fires_after_ns == 0; });
+  std::erase_if(trials, [](const SeenHeadroom& seen) {
+    return seen.margin.under_trigger < 1 || seen.margin.fires_after_ns == 0;
+  });
   if (!trials.empty())
     summary.fired.push_back(
-        std::ranges::min(trials, {}, [](const SeenMargin& seen) { return seen.margin.fires_after_ns; }));
+        std::ranges::min(trials, {}, [](const SeenHeadroom& seen) { return seen.margin.fires_after_ns; }));
 }
 
 bool IsTimeOutOrLimit(const model::Site& site) {
@@ -49,7 +50,7 @@ bool IsTimeOutOrLimit(const model::Site& site) {
 }
 
 void AddUnreached(const model::Catalogue& catalogue, std::span<const store::Sweep> sweeps,
-                  model::MarginSummary& summary) {
+                  model::HeadroomSummary& summary) {
   std::set<model::SiteId> reached;
   for (const store::Sweep& sweep : sweeps) reached.insert(sweep.reached.begin(), sweep.reached.end());
   std::vector<model::SiteId> unreached;
@@ -68,8 +69,8 @@ void AddUnreached(const model::Catalogue& catalogue, std::span<const store::Swee
 
 }  // namespace
 
-model::MarginSummary SummariseMargins(const model::Catalogue& catalogue, std::span<const model::Trial> trials,
-                                      std::span<const store::Sweep> sweeps) {
+model::HeadroomSummary SummariseHeadroom(const model::Catalogue& catalogue, std::span<const model::Trial> trials,
+                                         std::span<const store::Sweep> sweeps) {
   std::map<model::Fault, Seen> by_fault;
   for (const model::Trial& trial : trials) {
     if (!model::IsAsConfigured(trial)) continue;
@@ -77,12 +78,12 @@ model::MarginSummary SummariseMargins(const model::Catalogue& catalogue, std::sp
       if (const model::Site* site = catalogue.Find(margin.fault.site); site != nullptr && IsTimeOutOrLimit(*site))
         by_fault[margin.fault].push_back({margin, trial.setup, trial.trigger});
   }
-  model::MarginSummary summary;
+  model::HeadroomSummary summary;
   for (auto& [fault, seen] : by_fault) Add(std::move(seen), summary);
   std::ranges::stable_sort(summary.nearest, std::greater(), Nearness);
-  std::ranges::stable_sort(summary.fired, {}, [](const SeenMargin& seen) { return seen.margin.fires_after_ns; });
+  std::ranges::stable_sort(summary.fired, {}, [](const SeenHeadroom& seen) { return seen.margin.fires_after_ns; });
   for (Seen* list : {&summary.nearest, &summary.fired})
-    SortByThreshold(catalogue, *list, [](const SeenMargin& seen) { return seen.margin.fault.site; });
+    SortByThreshold(catalogue, *list, [](const SeenHeadroom& seen) { return seen.margin.fault.site; });
   SortByThreshold(catalogue, summary.unmeasured, [](const model::Fault& fault) { return fault.site; });
   AddUnreached(catalogue, sweeps, summary);
   return summary;

@@ -1,6 +1,6 @@
 // soak/margin_summary.h — the margins of all trials together: which limits are nearest, and what was never reached.
 //
-//   Trial::margins, Sweep::reached => SummariseMargins() => report/text/margins.h
+//   Trial::margins, Sweep::reached => SummariseHeadroom() => report/text/margins.h
 //
 // Pure.
 #pragma once
@@ -14,8 +14,8 @@
 namespace csnake::soak {
 
 // Trials under a condition do not count, because their margins are those of a system that nobody runs.
-// Each list is ordered by threshold (thresholds.h) first; the orders that MarginSummary names hold within one threshold.
-model::MarginSummary SummariseMargins(const model::Catalogue& catalogue, std::span<const model::Trial> trials,
-                                      std::span<const store::Sweep> sweeps);
+// Each list is ordered by threshold (thresholds.h) first; the orders that HeadroomSummary names hold within one threshold.
+model::HeadroomSummary SummariseHeadroom(const model::Catalogue& catalogue, std::span<const model::Trial> trials,
+                                         std::span<const store::Sweep> sweeps);
 
 }  // namespace csnake::soak

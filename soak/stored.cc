@@ -86,7 +86,7 @@ Result<Report> ReportOf(const config::Config& config, const model::Catalogue& ca
   auto sweeps = store::ReadSweeps(campaign);
   if (!sweeps) return std::unexpected(sweeps.error());
   std::erase_if(*sweeps, [&](const store::Sweep& sweep) { return std::ranges::count(setups, sweep.setup) == 0; });
-  report.margins = SummariseMargins(catalogue, view.trials, *sweeps);
+  report.margins = SummariseHeadroom(catalogue, view.trials, *sweeps);
   report.survival = SurvivalOf(config.soaks, setups, catalogue, view, *sweeps);
   report.conclusions = std::move(view.conclusions);
   report.trials = std::move(view.trials);

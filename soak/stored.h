@@ -19,7 +19,7 @@ struct Report {
   Conclusions conclusions = {};
   std::vector<model::Trial> trials = {};  // All that are stored, of the chosen soaks.
   std::vector<std::string> notes = {};    // About soaks: one does not start, its load is closed-loop, and so on.
-  model::MarginSummary margins = {};
+  model::HeadroomSummary margins = {};
   std::vector<model::Survival> survival = {};
   // These are of the call that made trials.
   size_t made = 0;

@@ -174,7 +174,7 @@ std::vector<model::Survival> SurvivalOf(std::span<const config::Soak> soaks, std
     one.bound = capacity.bound;
     one.is_capacity_final = !capacity.missing;
     for (const auto& [name, today] : soak.scales) one.scales.push_back(OfScale(table, name, today));
-    one.nearest = SummariseMargins(catalogue, own, {}).nearest;
+    one.nearest = SummariseHeadroom(catalogue, own, {}).nearest;
     one.nearest.resize(std::min(kNearest, one.nearest.size()));
     for (const Trial& trial : view.conclusions.slow)
       if (trial.setup == setup && trial.recovery_ns > kLeastDrainNs)

@@ -1,5 +1,5 @@
 // soak/tuning.h — the numbers that several steps of soak trials share, each with its unit and its reason.
-// docs/results.md#soak-trials has what they achieve.
+// docs/results.md#real-outages has what they achieve.
 #pragma once
 
 #include <array>
@@ -20,7 +20,7 @@ inline constexpr int64_t kBaselineNs = 3 * kSecond;
 inline constexpr size_t kBaselineValues = 3;
 inline constexpr int64_t kNoisyBaselineNs =
     20 * kSecond;  // That system rests for up to so long while its health is noisy.
-// A knock-out that acts so often a second, while the system takes half a core more than twice its usual share, spins.
+// An ablation that acts so often a second, while the system takes half a core more than twice its usual share, spins.
 inline constexpr double kSpinning = 50'000;
 // A start that goes wrong, or a void trial, is tried so often in a row.
 inline constexpr int kAttempts = 3;
@@ -62,13 +62,13 @@ inline constexpr int64_t kHorizonNs = 600 * kSecond;  // An operator who has wai
 inline constexpr int64_t kRounds = 3;                 // Of a time-out or a loop, to tell that it repeats.
 inline constexpr int64_t kQuietNs = 2 * kSecond;      // The least calm time. Many time-outs last a second.
 // A brief window lasts so long, and so many lengths of its trigger.
-inline constexpr int64_t kSweepWatchNs = 6 * kSecond;
-inline constexpr int64_t kSweepWatchTriggers = 2;
+inline constexpr int64_t kSweepWindowNs = 6 * kSecond;
+inline constexpr int64_t kSweepWindowTriggers = 2;
 // The same for a backlog: at 90 % utilisation it takes ten lengths of the trigger to drain.
 inline constexpr int64_t kLeastDrainNs = 10 * kSecond;
 inline constexpr int64_t kDrainTriggers = 12;
 // A search under a cost or another rate: at the 80 % of kStrain a mere backlog takes four lengths.
-inline constexpr int64_t kStrainedWatchTriggers = 6;
+inline constexpr int64_t kStrainedWindowTriggers = 6;
 // A control counts when it falls short of a trial by no more than the looks' delays, and is planned with room for the
 // next trial, whose event may take a little longer.
 inline constexpr int64_t kControlSlackNs = 1 * kSecond;
@@ -89,7 +89,7 @@ inline constexpr int64_t kLongestAbsenceNs = 1800 * kSecond;
 inline constexpr std::array<int64_t, 2> kBlindNs = {16 * kSecond, 96 * kSecond};
 inline constexpr double kSameRole = 0.75;  // Two threads have one role when they share this part of their loops.
 inline constexpr size_t kTurn = 4;         // A soak has so many trials of its sweep before another has its turn.
-inline constexpr int kFresh = 3;           // Fresh systems for a confirmation, its controls and each knock-out.
+inline constexpr int kFresh = 3;           // Fresh systems for a confirmation, its controls and each ablation.
 inline constexpr int kFewFresh = 2;        // The same for a first verdict under a condition.
 // After a collapse so many systems have to recover. An outage of every second one gets through once in a thousand times.
 inline constexpr int kRecoveries = 10;
@@ -97,11 +97,11 @@ inline constexpr int kRepeatsMax = 30;  // Enough to confirm most outages of eve
 // A trigger without any effect gets a suspected outage confirmed at most so often (evidence/chance.h).
 inline constexpr double kErrorRate = 0.05;
 // So many suspects of each rank are knocked out alone, and the others in groups of at most kGroup. One harmful
-// knock-out spoils its group, so groups are small.
+// ablation spoils its group, so groups are small.
 inline constexpr size_t kAlone = 4;
 inline constexpr size_t kGroup = 8;
 inline constexpr size_t kJointMax = 3 * kGroup;  // But all time-outs and limits are knocked out together once.
-inline constexpr int kKnockOutsMax = 30;         // Trials for one explanation.
+inline constexpr int kAblationsMax = 30;         // Trials for one explanation.
 inline constexpr double kByChance =
     0.02;  // A suspect without effect may pass for a line so often. About eight are tried.
 
@@ -122,7 +122,7 @@ inline constexpr std::array<double, 2> kMadeInHalf = {0.25, 0.8};
 // A sudden one counts within so many looks of the trigger's end, and of a time-out between these shares of its length.
 inline constexpr size_t kLooksAtEnd = 5;
 inline constexpr std::array<double, 2> kShareOfTrigger = {0.5, 1.25};
-inline constexpr size_t kMarginsKept = 25;  // Of a trial's sizes, and its checks that fire in health.
+inline constexpr size_t kHeadroomsKept = 25;  // Of a trial's sizes, and its checks that fire in health.
 inline constexpr size_t kUnmeasuredKept = 10;
 
 // --- bisections (axes/bisection.h) ---

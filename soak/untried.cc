@@ -48,7 +48,7 @@ std::string WhyNoEvent(const config::Soak& soak, const Seen& seen, const config:
                        const disturb::Trigger& kind) {
   const auto strikes = [&](const SoakEvent& event) {
     return event.kind == kind.name && (!config::RolesIn(soak, event).empty() ||
-                                       std::ranges::count(config::MembersOf(soak, event.victims), server.name) > 0);
+                                       std::ranges::count(config::NodesOf(soak, event.victims), server.name) > 0);
   };
   const bool is_required = std::ranges::any_of(soak.events, strikes);
   if (!is_required && std::ranges::none_of(soak.searched_events, strikes)) {

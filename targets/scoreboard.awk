@@ -26,7 +26,7 @@ END {
 
   print "# Scoreboard\n"
   print "Made by `./dev scoreboard`: one recorded exhaustive campaign for each system, replayed. Planted cycles and decoys stand in"
-  print "`targets/*/truth.yml`; a cluster is true when it holds a planted cycle (docs/formats.md#known-truth), or one that nobody planted and that"
+  print "`targets/*/truth.yml`; a cluster is true when it holds a planted cycle (targets/truth.md), or one that nobody planted and that"
   print "`prove` shows nevertheless (unplanted). Any other counts as false, also where it may be real. Limited: false ones that hold a decoy which does come back, but whose growth back-off, a budget"
   print "or a flag limits; no test of one hop can tell, a confirming run can.\n"
   if (note != "") print note "\n"

@@ -9,7 +9,7 @@ namespace {
 using model::Result;
 using Sites = std::set<model::SiteId>;
 
-// Adds functions with fault points that the other build has not: another name, or other options of the compiler, may
+// Adds functions with sites that the other build has not: another name, or other options of the compiler, may
 // have done that.
 void AddDifferent(const model::Catalogue& one, const model::Catalogue& other, std::set<std::string>& functions) {
   for (const auto& [id, site] : one.sites) {
@@ -47,7 +47,7 @@ std::set<model::SiteId> WithNeighbours(const std::set<model::SiteId>& sites, con
   return all;
 }
 
-// The fault points of both builds.
+// The sites of both builds.
 struct Code {
   const model::Catalogue& before;
   const model::Catalogue& now;
@@ -70,8 +70,8 @@ struct Code {
 
 using Functions = std::set<model::FunctionId>;
 
-// What the runs of one test tell of changed functions, as far as it is recorded: a function is seen at its fault points
-// and as one of the two nearest callers of a fault point.
+// What the runs of one test tell of changed functions, as far as it is recorded: a function is seen at its sites
+// and as one of the two nearest callers of a site.
 struct Visits {
   Functions seen;              // All, changed or not.
   Functions callers;           // Of the changed ones.
@@ -103,7 +103,7 @@ struct Visits {
   }
 };
 
-// A function that no run has seen may have been entered all the same, on a way without fault points. Its callers stand
+// A function that no run has seen may have been entered all the same, on a way without sites. Its callers stand
 // in for it.
 std::set<std::string> CallersOfUnseen(const Changes& changes, const std::vector<Visits>& visits, const Code& code) {
   std::set<std::string> seen, callers;

@@ -18,9 +18,9 @@
 namespace csnake::impact {
 
 struct Affected {
-  size_t functions = 0;                  // That changed or use what changed, and have fault points.
-  std::set<model::SiteId> sites = {};    // To be tried again.
-  std::set<model::SiteId> changed = {};  // Those of them in the changed functions.
+  size_t functions = 0;                                          // That changed or use what changed, and have sites.
+  std::set<model::SiteId> sites = {};                            // To be tried again.
+  std::set<model::SiteId> changed = {};                          // Those of them in the changed functions.
   std::set<std::pair<model::SiteId, std::string>> entries = {};  // A fault and the test in which it leads into these.
   std::set<std::string> tests = {};                              // Whose stored runs say nothing any more.
   size_t reached = 0;  // Sites that each of these reaches, summed: about the experiments that they had.

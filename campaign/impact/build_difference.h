@@ -16,7 +16,7 @@
 
 namespace csnake::impact {
 
-// One build: its sources, and the fault points of its programs.
+// One build: its sources, and the sites of its programs.
 struct Build {
   const Snapshot& snapshot;
   const model::Catalogue& catalogue;

@@ -120,7 +120,7 @@ std::string Users::Add(size_t place, Used& used) const {
       return "it has no name by which its users could be found";
     if (user.code.names.contains("main") && user.of_tests) return "a whole test program or load depends on it";
   }
-  return found ? "" : "no function with fault points and no test mentions it";
+  return found ? "" : "no function with sites and no test mentions it";
 }
 
 Used Users::Of(const ChangedLines& lines) const {

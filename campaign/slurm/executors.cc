@@ -43,7 +43,7 @@ class Runs final : public runner::Executor {
   std::vector<uint64_t> sent_;
 };
 
-// What differs between nodes must not pass for the effect of a trigger or of a knock-out.
+// What differs between nodes must not pass for the effect of a trigger or of an ablation.
 std::string GroupOf(const model::TrialPlan& plan) {
   const bool is_compared =
       model::Repeats(plan.role) || plan.role == TrialRole::kControl || plan.role == TrialRole::kKnockOut;

@@ -370,7 +370,7 @@ class Session {
     return true;
   }
 
-  // Outages are announced when their knock-outs are made.
+  // Outages are announced when their ablations are made.
   void Learn(const SoakSetup& setup) {
     const SoakSearch& search = agenda_.SearchIn(setup);
     healthy_.Learn(setup, search.table().Controls(setup.condition));

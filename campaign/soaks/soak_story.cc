@@ -132,7 +132,7 @@ void AddSoaks(const model::Catalogue& catalogue, soak::Conclusions conclusions, 
       findings.cycles[cluster.cycles[0]].verdict = verdict;
       continue;
     }
-    const std::string fingerprint = FingerprintOf(catalogue, InFirstPeer(catalogue, outage));
+    const std::string fingerprint = FingerprintOf(catalogue, InFirstNode(catalogue, outage));
     findings.clusters.push_back(
         {.id = "c-" + fingerprint.substr(0, 12), .cycles = {findings.cycles.size()}, .confirmation = i});
     findings.cycles.push_back({.fingerprint = fingerprint, .verdict = verdict});

@@ -1,5 +1,5 @@
 // campaign/tests/explorer.h — which of the experiments that nobody has made yet promise most
-// (docs/method.md#allocation-of-a-budget).
+// (fca/method.md#allocation-of-a-budget).
 //
 //   possible experiments (plan.h) => Next() => run, analysed => Known (analysis.h) => Next() => ...
 //

@@ -129,7 +129,7 @@ class BaselineCommand final : public Command {
   void AddFlags(CLI::App& app) override {
     app.add_option("ACTION", action_,
                    "init: write it from the stored campaign; update: add, change and remove; accept FP: add one "
-                   "finding; prune: remove what is fixed, and what needs a fault point that is gone")
+                   "finding; prune: remove what is fixed, and what needs a site that is gone")
         ->required()
         ->check(CLI::IsMember({"init", "update", "accept", "prune"}));
     app.add_option(

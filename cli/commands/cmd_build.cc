@@ -44,7 +44,7 @@ int RunBuild(std::vector<std::string> words, const fs::path& journal, setup::Bui
   }
   facts.succeeded = end->code == 0;
   PrintToLog(watched ? setup::BuildVerdict(steps, facts)
-                     : "csnake: note: whether this build made fault points was not checked, since no temporary "
+                     : "csnake: note: whether this build made sites was not checked, since no temporary "
                        "file can be written; `csnake doctor` tells\n");
   return end->code;
 }

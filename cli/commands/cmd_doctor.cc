@@ -80,14 +80,14 @@ std::optional<Check> CheckProgram(const runner::NamedProgram& program) {
   if (hooked == 0 && !program.hooked) return std::nullopt;
   if (hooked == 0)
     return Check{program.name, false,
-                 "has no fault point: does project.include in csnake.yml match its sources? `csnake sites list --why` "
+                 "has no site: does project.include in csnake.yml match its sources? `csnake sites list --why` "
                  "tells more",
                  kNothing};
   const auto without = std::ranges::count_if(all.units, [](const auto& unit) { return !unit.second.empty(); });
   return Check{
       program.name, true,
       fmt::format(
-          "{} fault points in {} units{}{}", hooked, all.units.size(), libraries,
+          "{} sites in {} units{}{}", hooked, all.units.size(), libraries,
           without == 0 ? "" : fmt::format("; {} of the units could not be hooked: csnake sites list --why", without))};
 }
 

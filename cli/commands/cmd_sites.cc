@@ -19,7 +19,7 @@ using model::Result;
 class SitesCommand final : public Command {
  public:
   const char* name() const override { return "sites"; }
-  const char* help() const override { return "List the fault points of the instrumented programs"; }
+  const char* help() const override { return "List the sites of the instrumented programs"; }
   const char* example() const override { return "csnake sites list --kind throw --why"; }
   void AddFlags(CLI::App& app) override {
     app.add_option("--kind", kind_, "Only this kind")
@@ -28,13 +28,13 @@ class SitesCommand final : public Command {
     app.add_option("--function", function_, "Only functions that match this pattern")->type_name("GLOB");
     app.add_flag("--why", why_, "Also list what was left out, and give the reason for each decision");
     app.add_flag("--unhooked-limits", unhooked_limits_,
-                 "Only the comparisons with a clock or a limit that are no fault points");
+                 "Only the comparisons with a clock or a limit that are no sites");
     app.require_subcommand(1);
-    app.add_subcommand("list", "List all fault points, one line each")
+    app.add_subcommand("list", "List all sites, one line each")
         ->fallthrough()
         ->add_option("BINARY", binaries_, "Programs instead of those in csnake.yml");
-    show_ = app.add_subcommand("show", "Show one fault point with its guard condition")->fallthrough();
-    show_->add_option("ID", id_, "A fault point's id, or a prefix of it")->required();
+    show_ = app.add_subcommand("show", "Show one site with its guard condition")->fallthrough();
+    show_->add_option("ID", id_, "A site's id, or a prefix of it")->required();
   }
   int Run(const Globals& globals) override {
     config::Config config;
@@ -90,12 +90,10 @@ class SitesCommand final : public Command {
       return kPass;
     }
     if (hooked == 0)
-      return Report(
-          {Code::kNothingToTest,
-           "no fault point matches; widen the filters, or `csnake sites list --why` tells what was left out"});
+      return Report({Code::kNothingToTest,
+                     "no site matches; widen the filters, or `csnake sites list --why` tells what was left out"});
     if (!globals.json())
-      Print(
-          fmt::format("{} fault points{}\n", hooked, why_ ? fmt::format(", {} left out", sites.size() - hooked) : ""));
+      Print(fmt::format("{} sites{}\n", hooked, why_ ? fmt::format(", {} left out", sites.size() - hooked) : ""));
     return kPass;
   }
 
@@ -107,7 +105,7 @@ class SitesCommand final : public Command {
       text += globals.json() ? nlohmann::ordered_json{{"unit", file}, {"excluded", reason}}.dump(
                                    -1, ' ', false, nlohmann::json::error_handler_t::replace) +
                                    "\n"
-                             : fmt::format("unit              {}  no fault points: {}\n", file, reason);
+                             : fmt::format("unit              {}  no sites: {}\n", file, reason);
     }
     return text;
   }
@@ -117,9 +115,8 @@ class SitesCommand final : public Command {
     for (const auto& [id, site] : catalogue.sites)
       if (model::ToHex(id.value).starts_with(id_)) sites.push_back(&site);
     if (sites.size() != 1)
-      return Report(
-          {Code::kInvalidArgument,
-           fmt::format("{} fault points begin with `{}`; `csnake sites list` shows the ids", sites.size(), id_)});
+      return Report({Code::kInvalidArgument,
+                     fmt::format("{} sites begin with `{}`; `csnake sites list` shows the ids", sites.size(), id_)});
     Print(report::ToJson(catalogue, *sites.front()) + "\n");
     return kPass;
   }

@@ -46,8 +46,7 @@ class SoakCommand final : public Command {
     app.add_option("--budget", budget_, "Time limit, such as 10m; without it, every trigger is tried");
     app.add_option("--soak", options_.soaks, "Only soaks of csnake.yml whose name matches this regular expression")
         ->type_name("RE");
-    app.add_option("--fault", faults_, "Only this fault point: its id from `csnake sites list`; repeatable")
-        ->type_name("ID");
+    app.add_option("--fault", faults_, "Only this site: its id from `csnake sites list`; repeatable")->type_name("ID");
     app.add_option("--event", events_, "Only this event of a soak, such as \"pause replica\"; repeatable")
         ->type_name("NAME");
     app.add_option(

@@ -142,15 +142,15 @@ Json PartJson(const doctor::UnreachedPart& part) {
 
 void AddReach(const model::Catalogue& catalogue, const doctor::Checkup& checkup, SoakAnswer& answer) {
   const doctor::Reach reach = doctor::ReachOf(catalogue, checkup);
-  answer.summary = fmt::format("it runs, and reached {} of {} fault points in its start and {:.0f} s of load",
-                               reach.reached, reach.points, static_cast<double>(checkup.rested_ns) / soak::kSecond);
+  answer.summary = fmt::format("it runs, and reached {} of {} sites in its start and {:.0f} s of load", reach.reached,
+                               reach.points, static_cast<double>(checkup.rested_ns) / soak::kSecond);
   if (reach.points == 0) answer.summary = "it runs without hooks, so its findings will name a program and no line";
   if (reach.by_events > 0) answer.summary += fmt::format(", and {} more when disturbed", reach.by_events);
   answer.json["fault_points"] = {{"all", reach.points}, {"reached", reach.reached}, {"by_events", reach.by_events}};
   answer.json["unreached"] = Json::array();
   for (const doctor::UnreachedPart& part : reach.parts) answer.json["unreached"].push_back(PartJson(part));
   if (reach.parts.empty()) return;
-  answer.lines += Line("fault points that the load did not reach (no trial finds anything in code that never runs):");
+  answer.lines += Line("sites that the load did not reach (no trial finds anything in code that never runs):");
   for (const doctor::UnreachedPart& part : std::span(reach.parts).first(std::min(kPartsShown, reach.parts.size())))
     answer.lines += PartText(part);
   if (reach.parts.size() > kPartsShown)

@@ -48,7 +48,7 @@ std::vector<Cell> CellsOf(const model::Catalogue& catalogue, std::span<const mod
       for (const model::EventResult& result : *results)
         cells.push_back({.key = {store::SoakKeyOf(soak.setup), TriggerKeyOf(catalogue, result.trigger),
                                  store::ProcessKeyOf(result.trigger), result.trigger.length_ns / kNsInMs},
-                         .first_peer = TriggerKeyOf(catalogue, InFirstPeer(catalogue, result.trigger)),
+                         .first_peer = TriggerKeyOf(catalogue, InFirstNode(catalogue, result.trigger)),
                          .setup = soak.setup,
                          .result = result});
   return cells;

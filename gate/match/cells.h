@@ -29,7 +29,7 @@ std::string SecondsText(int64_t ms);       // "4.3 s".
 // A cell of a campaign.
 struct Cell {
   CellKey key = {};
-  TriggerKey first_peer = {};  // Its trigger in the first of equal members.
+  TriggerKey first_peer = {};  // Its trigger in the first of equal nodes.
   model::SoakSetup setup = {};
   model::EventResult result = {};
 };

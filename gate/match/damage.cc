@@ -44,7 +44,7 @@ bool LackedOnlyWork(const Story& damage) { return damage.may_be_outage && damage
 bool MayHaveBeen(const Story& damage, const Story& now) {
   if (damage.may_be_outage && damage.margin && now.kills.contains(damage.margin->trigger)) return true;
   if (damage.crash.value_or(true)) return now.crash.value_or(false);
-  // An outage counts as confirmed until knock-outs call it damage.
+  // An outage counts as confirmed until ablations call it damage.
   return now.open || (LackedOnlyWork(damage) ? now.shows_no_work || !CauseOf(now) : now.shows_no_work && !CauseOf(now));
 }
 

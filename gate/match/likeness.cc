@@ -16,7 +16,7 @@ constexpr double kById = 40, kByLine = 30, kByFormerId = 20, kByLoops = 10;
 // Of the strongest errors that keep occurring. In targets/regionkv two outages of one soak share none of them, and one
 // outage shows all of them again under two other loads.
 constexpr double kSameErrors = 2.0 / 3;
-// Enough where the trigger or a loop agrees too: a later build may have a fault point for the time-out behind an error.
+// Enough where the trigger or a loop agrees too: a later build may have a site for the time-out behind an error.
 constexpr double kSomeErrors = 0.5;
 
 bool IsAmong(const Place& before, std::span<const Place> now, const Places& code) {
@@ -79,7 +79,7 @@ double LikenessOfErrors(const Story& before, const Story& now, bool same_cause, 
   }
   const auto strongest = std::span(before.keeps).first(std::min(kKeeps, before.keeps.size()));
   const auto common = static_cast<double>(std::ranges::count_if(strongest, occurs));
-  // A fault point that is gone cannot occur, so it says nothing.
+  // A site that is gone cannot occur, so it says nothing.
   const auto possible = static_cast<double>(
       std::ranges::count_if(strongest, [&](const Place& place) { return code.contains(place) || occurs(place); }));
   if (possible == 0) return same_cause && before.prevented_by.empty() ? kSomeErrors : 0;

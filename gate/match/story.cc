@@ -20,7 +20,7 @@ constexpr int64_t kMillisecond = 1'000'000;
 constexpr size_t kWork = 3;  // Loops of an outage's extra work; later ones serve other work too.
 
 void AddPlace(const model::Catalogue& catalogue, const Fault& fault, std::vector<Place>& places) {
-  Place place = PlaceOf(catalogue, InFirstPeer(catalogue, fault).site);
+  Place place = PlaceOf(catalogue, InFirstNode(catalogue, fault).site);
   if (std::ranges::find(places, place) == places.end()) places.push_back(std::move(place));
 }
 
@@ -70,15 +70,15 @@ std::optional<double> ShareOf(const std::optional<model::HealthChange>& health) 
 
 // Story::triggers of damage or a trial.
 std::set<TriggerKey> AsOfFirstPeer(const model::Catalogue& catalogue, const model::Trigger& trigger) {
-  const model::Trigger first = InFirstPeer(catalogue, trigger);
+  const model::Trigger first = InFirstNode(catalogue, trigger);
   if (first == trigger) return {};
   return {TriggerKeyOf(catalogue, first)};
 }
 
 void AddExtent(const model::Catalogue& catalogue, const model::Confirmation& outage, Story& story) {
-  story.triggers = {TriggerKeyOf(catalogue, InFirstPeer(catalogue, outage.trigger))};
+  story.triggers = {TriggerKeyOf(catalogue, InFirstNode(catalogue, outage.trigger))};
   for (const model::Trigger& other : outage.others)
-    story.triggers.insert(TriggerKeyOf(catalogue, InFirstPeer(catalogue, other)));
+    story.triggers.insert(TriggerKeyOf(catalogue, InFirstNode(catalogue, other)));
   story.health = ShareOf(outage.health);
   story.by_chance = outage.with < outage.with_of;
   story.only_signs = !model::CauseOf(outage) && std::ranges::all_of(outage.persists, model::IsActivity);
@@ -90,7 +90,7 @@ Story StoryOf(const model::Catalogue& catalogue, const model::Damage& damage, co
   const std::string trigger =
       damage.trigger.fault ? wording.fault(catalogue, *damage.trigger.fault) : ToText(margin.trigger);
   return {
-      .id = DamageIdOf(margin.soak, TriggerKeyOf(catalogue, InFirstPeer(catalogue, damage.trigger))),
+      .id = DamageIdOf(margin.soak, TriggerKeyOf(catalogue, InFirstNode(catalogue, damage.trigger))),
       .verdict = model::Verdict::kConfirmed,
       .words = ToText(margin.soak) + " stayed down after " + trigger + (damage.why.empty() ? "" : ": " + damage.why),
       .margin = margin,

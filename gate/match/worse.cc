@@ -36,7 +36,7 @@ std::string WhyWorse(const Story& before, const Story& now, const Tried& tried) 
       (now.only_signs || (now.damage && before.id == now.id) ||
        HasTriggerOf(*before.margin, *now.margin, tried.code)) &&
       *now.health < (*before.health == 1 ? kClearlyLost : *before.health - kClearlyDeeper))
-    return fmt::format("the system keeps {:.0f} % of its goodput; the baseline file lists {} with {:.0f} %",
+    return fmt::format("the system keeps {:.0f} % of its health; the baseline file lists {} with {:.0f} %",
                        100 * *now.health, before.id, 100 * *before.health);
   // Where chance decides on both, each campaign sees the outage after other triggers.
   if (!now.only_signs || (before.by_chance && now.by_chance) || ShareTrigger(before, now, tried.code) ||

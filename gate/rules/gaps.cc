@@ -30,7 +30,7 @@ std::string WhyNoTrial(const model::SoakBasis& soak, const model::Basis& basis, 
                        Counted(soak.undecided, "trial"));
   if (!soak.required.why.empty()) return "has no trial with a result: " + soak.required.why;
   if (soak.not_made > 0)
-    return fmt::format("has no trial: its load did not reach the fault point in {}; does it stand still?",
+    return fmt::format("has no trial: its load did not reach the site in {}; does it stand still?",
                        Counted(soak.not_made, "attempt"));
   if ((soak.left == 0U || (soak.required.begun && soak.required.surveyed)) && soak.required.open == 0)
     return rules.one_shard ? "" : "has no trial: none was planned, as no trigger that its load reaches was chosen";

@@ -39,7 +39,7 @@ Result<model::SiteId> SiteOf(const Guard& guard, const Place& place, model::Kind
   const auto found = SuccessorsOf(place, kind, catalogue);
   if (found.size() == 1) return found.begin()->second;
   const std::string gone =
-      "the guard " + guard.id + " cannot check anything: the code has no fault point any more at " + ToText(place);
+      "the guard " + guard.id + " cannot check anything: the code has no site any more at " + ToText(place);
   if (found.empty())
     return Fail(Code::kUnavailable, gone + WhyLeftOut(place, catalogue) +
                                         ": delete the guard, or write it anew from a finding (csnake guard FP)");

@@ -35,12 +35,12 @@ struct Committed {
 
 struct Scenarios {
   std::vector<model::Scenario> possible = {};
-  std::vector<model::Unmade> impossible = {};  // Their soak, event or fault point is gone.
+  std::vector<model::Unmade> impossible = {};  // Their soak, event or site is gone.
 };
 
 Scenarios ScenariosOf(const Committed& committed, const model::Catalogue& catalogue);
 
-// Whether a campaign could still make the trial of a stored cell: its soak and its event or fault point are there.
+// Whether a campaign could still make the trial of a stored cell: its soak and its event or site are there.
 bool CanRecur(const CellKey& key, std::span<const SoakOutline> soaks, const Places& code);
 
 // Lists each guard among `unmade` as not checked, unless the judgement speaks of its finding already.

@@ -90,9 +90,8 @@ const Decision* DecisionAbout(const Compared& one, const Story& story, const Kno
 std::string GoneNote(const Story& before, const Tried& tried) {
   const std::vector<Place> gone = GonePlaces(before, tried);
   if (gone.empty()) return "";
-  if (gone.size() == 1) return "the baseline file names a fault point that is gone: " + ToText(gone.front());
-  return fmt::format("the baseline file names {} fault points that are gone, such as {}", gone.size(),
-                     ToText(gone.front()));
+  if (gone.size() == 1) return "the baseline file names a site that is gone: " + ToText(gone.front());
+  return fmt::format("the baseline file names {} sites that are gone, such as {}", gone.size(), ToText(gone.front()));
 }
 
 // Whether the finding would fail the build as a plausible one, had no soak shown its outage.

@@ -168,11 +168,11 @@ class Writer {
     return text;
   }
 
-  // A role is asked anew, because another member may hold it this time.
+  // A role is asked anew, because another node may hold it this time.
   std::string Victims(const config::SoakEvent& event) const {
     if (event.level > 0) return fmt::format("$(seq {})", event.level - 1);
     if (config::RolesIn(soak_, event).empty())
-      return ShellWord(fmt::to_string(fmt::join(config::MembersOf(soak_, event.victims), " ")));
+      return ShellWord(fmt::to_string(fmt::join(config::NodesOf(soak_, event.victims), " ")));
     return "$(holders " + Command(soak_.roles.at(event.victims.front())) + ")";
   }
 

@@ -63,7 +63,7 @@ void DrawRate(Node svg, double y, const Subject& subject, const model::Course& c
   const size_t end = std::min(values.size(), static_cast<size_t>(std::max(0, course.trigger_end)));
   const std::string numbers = fmt::format("{}/s before, {}/s in the end", FormatRate(Mean(values.first(begin))),
                                           FormatRate(Mean(values.last((values.size() - end + 2) / 3))));
-  std::string name = "goodput";
+  std::string name = "health";
   if (rate.fault) {
     const Step step = PersistingStepOf(subject.catalogue, *rate.fault);
     name = ToPlain(step.who + " " + step.does);

@@ -101,7 +101,7 @@ std::string TriggerOfLength(const model::Confirmation& outage, int64_t length_ns
                                                                  : "a trigger of " + FormatSpan(length_ns);
 }
 
-bool HasUnsteadyGoodput(const model::Confirmation& outage) {
+bool HasUnsteadyHealth(const model::Confirmation& outage) {
   constexpr double kSameMean = 0.05;
   return outage.health && !outage.health->back &&
          std::abs(outage.health->after - outage.health->before) < kSameMean * outage.health->before;

@@ -31,8 +31,8 @@ std::string TriggerPhrase(const model::Catalogue& catalogue, const model::Trigge
 // " (src/broker.cc:40, process 2 of server)"; empty when there is neither.
 std::string TriggerPlace(const model::Catalogue& catalogue, const model::Trigger& trigger);
 
-// Whether the goodput is not back although its mean is, so that the mean alone would read like a recovery.
-bool HasUnsteadyGoodput(const model::Confirmation& outage);
+// Whether the health is not back although its mean is, so that the mean alone would read like a recovery.
+bool HasUnsteadyHealth(const model::Confirmation& outage);
 
 // "48 times a second (never before)".
 std::string HowOften(const model::Rate& rate);

@@ -4,7 +4,7 @@
 //
 // A finding names what prevents the outage, the first loops of its extra work, and the faults of its stitched cycle.
 // What else keeps occurring does not count, nor does the trigger: in a system that is down, nearly everything occurs.
-// The rule: docs/formats.md#known-truth. Pure.
+// The rule: targets/truth.md. Pure.
 #pragma once
 
 #include <cstddef>
@@ -46,7 +46,7 @@ bool IsLoopOf(const Entry& entry, const model::Site* site);
 std::vector<ScoredOutage> ScoreOutages(const model::Catalogue& catalogue, const model::Findings& findings,
                                        std::span<const Entry> truth);
 
-// The knock-out trials of each finished explanation of an outage that is not conditional, sorted.
+// The ablation trials of each finished explanation of an outage that is not conditional, sorted.
 std::vector<int> ExplanationTrials(std::span<const ScoredOutage> outages);
 
 }  // namespace csnake::score

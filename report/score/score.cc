@@ -101,7 +101,7 @@ class Matcher {
     for (const Hop* hop : {&from, &to}) {
       std::string excluded;
       if (!FaultsAt(*hop, excluded).empty()) continue;
-      return fmt::format(": {} is no fault point{}", hop->label, excluded.empty() ? "" : ": " + excluded);
+      return fmt::format(": {} is no site{}", hop->label, excluded.empty() ? "" : ": " + excluded);
     }
     if (!why) return "";
     std::string ignored;

@@ -6,7 +6,7 @@
 // A planted cycle is found when a finding is reported of one of its loops, and a cycle passes through all its hops in
 // their order, each at the kind and one of the lines that the hop names, one measured edge each, and everything else in
 // it is structural (the loop around a loop). An unplanted cycle, which is real though nobody planted it, and a decoy
-// are so by the same rule. Format: docs/formats.md#known-truth.
+// are so by the same rule. Format: targets/truth.md.
 #pragma once
 
 #include <functional>

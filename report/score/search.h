@@ -2,7 +2,7 @@
 //
 //   stored trials and sweeps => ReadSearch() => Search => WhyMissed(), TimeTo()
 //
-// The stages: docs/formats.md#known-truth. All but ReadSearch() is pure.
+// The stages: targets/truth.md. All but ReadSearch() is pure.
 #pragma once
 
 #include <cstdint>
@@ -57,7 +57,7 @@ Miss WhyMissed(const model::Catalogue& catalogue, const model::Findings& finding
 // In seconds since the first trial of the search began.
 struct Times {
   double confirmed_s = 0;                  // The last trial that the confirmation needed has ended,
-  std::optional<double> explained_s = {};  // and the last knock-out of its line. Absent: the explanation is open.
+  std::optional<double> explained_s = {};  // and the last ablation of its line. Absent: the explanation is open.
 };
 // Absent: the search lacks the trials that confirmed it.
 std::optional<Times> TimeTo(const model::Confirmation& outage, const Search& search);

@@ -110,17 +110,17 @@ std::string Symptom(const Catalogue& catalogue, const Confirmation& outage) {
     const std::string figures = fmt::format("{} ({} before).", FormatRate(health->after), FormatRate(health->before));
     for (const model::Rate& rate : outage.failures)
       if (model::ActivityOf(rate.fault.site) == model::Activity::kSignal)
-        return fmt::format("{}, {}, with goodput at {}", after, ActivityRate(catalogue, rate), figures);
-    if (HasUnsteadyGoodput(outage))
-      return after + ", goodput keeps collapsing and catching up, with a mean of " + figures;
-    return after + (health->back ? ", failures keep occurring, though goodput is " : ", goodput stays at ") + figures;
+        return fmt::format("{}, {}, with health at {}", after, ActivityRate(catalogue, rate), figures);
+    if (HasUnsteadyHealth(outage))
+      return after + ", health keeps collapsing and catching up, with a mean of " + figures;
+    return after + (health->back ? ", failures keep occurring, though health is " : ", health stays at ") + figures;
   }
   if (model::IsHeldTest(outage.setup)) return after + ", the recovery fails and starts over, again and again.";
-  if (!outage.persists.empty()) return after + ", failures keep occurring; the soak reports no goodput.";
+  if (!outage.persists.empty()) return after + ", failures keep occurring; the soak reports no health.";
   const auto health = std::ranges::find_if(outage.course.rates, [](const auto& line) { return !line.fault; });
   if (health == outage.course.rates.end()) return after + ", the outage goes on.";
   const Rise rise = RiseOf(outage.course, *health);
-  return fmt::format("{}, the outage goes on, with goodput at {} ({} before).", after, FormatRate(rise.after),
+  return fmt::format("{}, the outage goes on, with health at {} ({} before).", after, FormatRate(rise.after),
                      FormatRate(rise.before));
 }
 
@@ -213,7 +213,7 @@ std::string Persisting(const Catalogue& catalogue, const Account& account) {
 std::string Amplification(const Catalogue& catalogue, const Confirmation& outage, const model::Amplifier& amplifier) {
   const Condition condition = ConditionOf(catalogue, amplifier.fault);
   const auto rate = std::ranges::find(outage.failures, amplifier.fault, &model::Rate::fault);
-  // A timed wait and its error are two fault points of one line.
+  // A timed wait and its error are two sites of one line.
   const bool is_told = !outage.prevented_by.empty() &&
                        ConditionOf(catalogue, outage.prevented_by.front().fault).Name() == condition.Name();
   return fmt::format(

@@ -3,7 +3,7 @@
 //   model::Confirmation => its condition, the line to repair, what happens, what shows that
 //
 // Every text is a phrase on one line, in which `backquotes` mark code. None says more than the trials showed: only a
-// knock-out names a cause, and recorded calls only follow each other. Pure.
+// ablation names a cause, and recorded calls only follow each other. Pure.
 #pragma once
 
 #include <cstddef>
@@ -33,7 +33,7 @@ struct Account {
   std::string condition = {};
   std::string healing = {};  // Of a confirmed outage whose rate was varied: below which rate the system heals.
   std::string symptom = {};  // "After a stall of 2.0 s in `Broker::Append`, health stays at 0 (500 before)."
-  std::string cause = {};    // What the knock-outs showed, or why they name no line; then the amplifier.
+  std::string cause = {};    // What the ablations showed, or why they name no line; then the amplifier.
   // From the line to repair to the extra work. Without such a line it names what persists, and blames nothing.
   std::string round = {};
   std::string systems = {};        // How many stayed down with the trigger and without it.

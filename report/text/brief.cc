@@ -20,14 +20,14 @@ using model::Confirmation;
 
 std::string What(const Catalogue& catalogue, const Confirmation& outage) {
   if (outage.health && outage.health->after < outage.health->before / 2)
-    return fmt::format("Goodput falls from {} to {}, and stays there.", FormatRate(outage.health->before),
+    return fmt::format("Health falls from {} to {}, and stays there.", FormatRate(outage.health->before),
                        FormatRate(outage.health->after));
   for (const model::Rate& rate : outage.failures)
     if (model::ActivityOf(rate.fault.site) == model::Activity::kSignal)
       return fmt::format("The signal {} stays out of its bounds.",
                          Code(std::string(model::OwnerOf(catalogue, rate.fault.site).name)));
-  if (HasUnsteadyGoodput(outage)) return "Goodput keeps collapsing and catching up.";
-  if (outage.health && !outage.health->back) return "A part of the goodput does not come back.";
+  if (HasUnsteadyHealth(outage)) return "Health keeps collapsing and catching up.";
+  if (outage.health && !outage.health->back) return "A part of the health does not come back.";
   return "Work keeps failing, and is begun again.";
 }
 

@@ -14,7 +14,7 @@ namespace csnake::report {
 namespace {
 
 using Json = nlohmann::ordered_json;
-using model::SeenMargin;
+using model::SeenHeadroom;
 
 constexpr size_t kListed = 5;
 constexpr size_t kLimitsListed = 2;  // At least, since time-outs come first and could hide a limit that is far nearer.
@@ -22,7 +22,7 @@ constexpr int64_t kMillisecond = 1'000'000;
 
 model::SiteId SiteOf(model::SiteId id) { return id; }
 model::SiteId SiteOf(const model::Fault& fault) { return fault.site; }
-model::SiteId SiteOf(const SeenMargin& seen) { return seen.margin.fault.site; }
+model::SiteId SiteOf(const SeenHeadroom& seen) { return seen.margin.fault.site; }
 
 template <typename Item>
 std::string List(const model::Catalogue& catalogue, const std::string& heading, const std::vector<Item>& items,
@@ -43,7 +43,7 @@ std::string List(const model::Catalogue& catalogue, const std::string& heading, 
 
 std::string Share(double share) { return share < 0 ? "not measured" : fmt::format("{:.0f} %", 100 * share); }
 
-std::string Where(const SeenMargin& seen, const NameOfFault& name) {
+std::string Where(const SeenHeadroom& seen, const NameOfFault& name) {
   return fmt::format("{} ({})", NameOf(seen.trigger, name), NameOf(seen.setup));
 }
 
@@ -51,7 +51,7 @@ std::string WithWait(const model::Margin& margin, const NameOfFault& name) {
   return name(margin.fault) + (margin.wait_ns > 0 ? ", a wait of " + FormatSpan(margin.wait_ns) : "");
 }
 
-std::string NearestLines(const SeenMargin& seen, const NameOfFault& name) {
+std::string NearestLines(const SeenHeadroom& seen, const NameOfFault& name) {
   const model::Margin& margin = seen.margin;
   std::string text = fmt::format("{}\n    {} in the steady state, {} under {}", WithWait(margin, name),
                                  Share(margin.at_rest), Share(margin.under_trigger), Where(seen, name));
@@ -59,7 +59,7 @@ std::string NearestLines(const SeenMargin& seen, const NameOfFault& name) {
   return text;
 }
 
-std::string UnreachedText(const model::Catalogue& catalogue, const model::MarginSummary& summary) {
+std::string UnreachedText(const model::Catalogue& catalogue, const model::HeadroomSummary& summary) {
   if (!summary.unreached) return "";
   const std::string heading =
       fmt::format("timeouts and limits that no soak reached, {} of {}", summary.unreached->size(), summary.known);
@@ -76,8 +76,8 @@ Json LengthJson(int64_t length_ns) {
   return length_ns > 0 ? Json((length_ns + kMillisecond - 1) / kMillisecond) : Json();
 }
 
-Json SeenJson(const model::Catalogue& catalogue, const std::vector<SeenMargin>& all) {
-  return ArrayOf(all, [&](const SeenMargin& seen) {
+Json SeenJson(const model::Catalogue& catalogue, const std::vector<SeenHeadroom>& all) {
+  return ArrayOf(all, [&](const SeenHeadroom& seen) {
     Json one = FaultJson(catalogue, seen.margin.fault);
     one["at_rest"] = ShareJson(seen.margin.at_rest);
     one["under_trigger"] = ShareJson(seen.margin.under_trigger);
@@ -91,20 +91,20 @@ Json SeenJson(const model::Catalogue& catalogue, const std::vector<SeenMargin>& 
 
 }  // namespace
 
-std::string MarginsText(const model::Catalogue& catalogue, const model::MarginSummary& summary) {
+std::string MarginsText(const model::Catalogue& catalogue, const model::HeadroomSummary& summary) {
   const NameOfFault name = [&](const model::Fault& fault) { return Describe(catalogue, fault); };
-  const auto fired = [&](const SeenMargin& seen) {
+  const auto fired = [&](const SeenHeadroom& seen) {
     return fmt::format("{}\n    within {}, under {}", WithWait(seen.margin, name),
                        FormatSpan(seen.margin.fires_after_ns), Where(seen, name));
   };
   return List(catalogue, "timeouts and limits that a trigger fired", summary.fired, fired) +
          List(catalogue, "nearest timeouts and limits that did not fire", summary.nearest,
-              [&](const SeenMargin& seen) { return NearestLines(seen, name); }) +
+              [&](const SeenHeadroom& seen) { return NearestLines(seen, name); }) +
          List(catalogue, "timeouts and limits whose headroom was not measured", summary.unmeasured, name) +
          UnreachedText(catalogue, summary);
 }
 
-Json MarginsJson(const model::Catalogue& catalogue, const model::MarginSummary& summary) {
+Json MarginsJson(const model::Catalogue& catalogue, const model::HeadroomSummary& summary) {
   const auto site_json = [&](model::SiteId id) { return SiteJson(catalogue, catalogue.sites.at(id)); };
   return {{"nearest", SeenJson(catalogue, summary.nearest)},
           {"fired", SeenJson(catalogue, summary.fired)},

@@ -12,9 +12,9 @@
 namespace csnake::report {
 
 // The first few of each list, for a terminal. Empty when there is nothing to say.
-std::string MarginsText(const model::Catalogue& catalogue, const model::MarginSummary& summary);
+std::string MarginsText(const model::Catalogue& catalogue, const model::HeadroomSummary& summary);
 
-// The whole lists: `nearest`, `fired`, `unmeasured`, `known` and `unreached` (docs/formats.md#margins).
-nlohmann::ordered_json MarginsJson(const model::Catalogue& catalogue, const model::MarginSummary& summary);
+// The whole lists: `nearest`, `fired`, `unmeasured`, `known` and `unreached` (docs/formats.md#headroom).
+nlohmann::ordered_json MarginsJson(const model::Catalogue& catalogue, const model::HeadroomSummary& summary);
 
 }  // namespace csnake::report

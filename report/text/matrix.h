@@ -40,7 +40,7 @@ struct Matrix {
 };
 
 inline constexpr std::string_view kMatrixLegend =
-    "times: downtime (below half of the usual goodput) / recovery after the fault";
+    "times: downtime (below half of the usual health) / recovery after the fault";
 
 std::string_view ToName(CellState state);  // "recovered", "unconfirmed", "failed".
 

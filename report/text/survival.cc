@@ -72,7 +72,7 @@ std::string AfterCommand(const Tolerance& one) {
   std::string text = has_length ? "longest: " + Longest(one) : "recovery: " + AfterEvent(one);
   if (has_length && one.survived) text += "; recovery from it: " + AfterItsEnd(one);
   if (const auto time = TimeOf(one, &Aftermath::unavailable_ns); time != kUntried) text += "; unavailable for " + time;
-  if (const auto time = TimeOf(one, &Aftermath::back_ns); time != kUntried) text += "; all members back in " + time;
+  if (const auto time = TimeOf(one, &Aftermath::back_ns); time != kUntried) text += "; all nodes back in " + time;
   return text;
 }
 
@@ -118,7 +118,7 @@ Rows RowsOf(const std::vector<ServerSurvival>& servers, bool has_events) {
     add_row((kind.HasLength() ? "longest " : "recovery from a ") + std::string(kind.noun),
             kind.HasLength() ? Longest : AfterEvent);
     add_row("... unavailable for", [](const Tolerance& one) { return TimeOf(one, &Aftermath::unavailable_ns); });
-    add_row("... member back in", [](const Tolerance& one) { return TimeOf(one, &Aftermath::back_ns); });
+    add_row("... node back in", [](const Tolerance& one) { return TimeOf(one, &Aftermath::back_ns); });
     if (kind.HasLength()) add_row("recovery from it", AfterItsEnd);
   };
   const auto add_device = [&](const Stress& stress) {
@@ -217,7 +217,7 @@ void AddLines(const model::Catalogue& catalogue, const Survival& survival, bool 
   if (survival.rate > 0) add("capacity", CapacityOf(survival));
   for (const model::ScaleSurvival& scale : survival.scales)
     if (scale.tolerance != Tolerance()) add((scale.name + " with a trigger").c_str(), RaisedTo(scale, name));
-  for (const model::SeenMargin& seen : survival.nearest)
+  for (const model::SeenHeadroom& seen : survival.nearest)
     add("near timeout or limit",
         fmt::format("{}: {} of the way under {}", name(seen.margin.fault),
                     FormatShare(std::max(0.0, seen.margin.under_trigger)), NameOf(seen.trigger, name)));

@@ -46,7 +46,7 @@ struct SustainingLoop {
 
 SustainingLoop SustainingLoopOf(const model::Catalogue& catalogue, const model::Confirmation& outage);
 
-// docs/formats.md#outages
+// docs/formats.md#findings
 nlohmann::ordered_json LoopJson(const SustainingLoop& loop);
 
 }  // namespace csnake::report

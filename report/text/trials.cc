@@ -165,7 +165,7 @@ std::string_view OutcomeOfRepeat(const model::Trial& trial) {
 std::string GuardLine(const model::Trial& trial) {
   const bool has_only_errors = model::Persists(trial.outcome) && trial.health && trial.health->back;
   return fmt::format("{} the trigger: {}{}{}\n", trial.trigger.IsNothing() ? "without" : "with", OutcomeOfRepeat(trial),
-                     trial.note.empty() ? "" : ": " + trial.note, has_only_errors ? ", but goodput is normal" : "");
+                     trial.note.empty() ? "" : ": " + trial.note, has_only_errors ? ", but health is normal" : "");
 }
 
 }  // namespace csnake::report

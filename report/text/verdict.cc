@@ -17,7 +17,7 @@ std::string TrialsText(const model::SoakBasis& soak) {
     text += fmt::format(" ({} of {} required)", soak.required.trials - soak.required.open - soak.required.unmade.size(),
                         soak.required.trials);
   if (soak.undecided > 0) text += fmt::format(", and {} undecided", soak.undecided);
-  if (soak.not_made > 0) text += fmt::format(", and {} whose fault point was not reached", soak.not_made);
+  if (soak.not_made > 0) text += fmt::format(", and {} whose site was not reached", soak.not_made);
   return text;
 }
 

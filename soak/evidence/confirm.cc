@@ -91,7 +91,7 @@ class Test {
     if (!is_repeat && match == Match::kOther) return;
     if (match == Match::kUnknown || match == Match::kOther) series_.why = Told(trial);
     if (match == Match::kUnknown) {
-      // Chance decides which of equal members serves a recovery, so the trials may miss the slowed one a few times.
+      // Chance decides which of equal nodes serves a recovery, so the trials may miss the slowed one a few times.
       const bool is_excused = trial.caveat == model::Caveat::kIdleStress && ++missed_ <= kFresh;
       unknown_ += is_repeat && !is_excused ? 1 : 0;
       return;

@@ -2,7 +2,7 @@
 //
 //   one trial at a time => Add() => the steps of the search ask for rows
 //
-// A row has one condition and one trigger, at any length and with any knock-out. The controls of a condition are its
+// A row has one condition and one trigger, at any length and with any ablation. The controls of a condition are its
 // row without a trigger. The table points to the trials that were added. Pure.
 #pragma once
 

@@ -68,7 +68,7 @@ bool IsChoreOfSilentServer(const model::Confirmation& outage, const Fault& fault
 
 // What most controls show as well comes with time, not with the trigger.
 std::vector<Fault> PersistsOf(const model::Catalogue& catalogue, const Series& series) {
-  std::vector<Fault> persists = InMostOfAnyPeer(catalogue, series.stayed, &Trial::persists);
+  std::vector<Fault> persists = InMostOfAnyNode(catalogue, series.stayed, &Trial::persists);
   for (const Trial* control : series.controls)
     for (const Fault& fault : control->persists)
       if (!IsWork(fault) && HighestRate(series.stayed, fault) <= kLacks * HighestRate({control}, fault))

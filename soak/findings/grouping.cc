@@ -71,7 +71,7 @@ class Comparison {
  private:
   const Trial& first() const { return outage_.first(); }
 
-  // A group is reported as its leading outage, so that outage must not be milder or less certain than a member.
+  // A group is reported as its leading outage, so that outage must not be milder or less certain than a node.
   bool MayLead() const {
     if (StandsAlone(known_) || (outage_.is_begun && !IsLive(outage_) && outage_.condition.IsNone()) ||
         (outage_.state == State::kConfirmed && known_.state != State::kConfirmed))
@@ -82,7 +82,7 @@ class Comparison {
              (HasLostHealth(known_.first()) || !HasLostHealth(first()) || !outage_.search.prevented_by.empty());
     if (known_.is_note) return HasSameStress() && known_.condition.cost_ns <= outage_.condition.cost_ns;
     // Another scenario may show one of several sustaining loops alone, and so lead to a line.
-    if (ResistsKnockOuts(known_) && !ResistsKnockOuts(outage_)) return HasSameStress() && HasSameTrigger();
+    if (ResistsAblations(known_) && !ResistsAblations(outage_)) return HasSameStress() && HasSameTrigger();
     return !NeedsInjectedError(known_);
   }
 
@@ -94,19 +94,19 @@ class Comparison {
   }
 
   bool HasSameTrigger() const {
-    return SameTrigger(InFirstPeer(catalogue_, outage_.trigger), InFirstPeer(catalogue_, known_.trigger));
+    return SameTrigger(InFirstNode(catalogue_, outage_.trigger), InFirstNode(catalogue_, known_.trigger));
   }
 
   bool HasSameStress() const {
     const model::Condition &own = outage_.condition, &known = known_.condition;
-    return InFirstPeer(catalogue_, own.slowed) == InFirstPeer(catalogue_, known.slowed) && own.rate == known.rate;
+    return InFirstNode(catalogue_, own.slowed) == InFirstNode(catalogue_, known.slowed) && own.rate == known.rate;
   }
 
   // The test whether any trial of `outage` has a fault in this list.
   std::function<bool(const Fault&)> IsIn(const Outage& outage, std::vector<Fault> Trial::* list) const {
     return [this, &outage, list](const Fault& fault) {
       return std::ranges::any_of(outage.seen,
-                                 [&](const Trial* trial) { return HasInAnyPeer(catalogue_, trial->*list, fault); });
+                                 [&](const Trial* trial) { return HasInAnyNode(catalogue_, trial->*list, fault); });
     };
   }
 
@@ -219,7 +219,7 @@ void Group(const model::Catalogue& catalogue, const Table& table, const Outage& 
   for (Distinct& group : groups) {
     if (StandsAlone(outage) || !Comparison(catalogue, table, outage, group).IsSame(lines)) continue;
     group.others.push_back(&outage);
-    if (lines.empty() && outage.state == State::kConfirmed && !ResistsKnockOuts(outage))
+    if (lines.empty() && outage.state == State::kConfirmed && !ResistsAblations(outage))
       std::ranges::copy(outage.missing, std::back_inserter(group.checks));
     return;
   }

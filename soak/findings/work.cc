@@ -110,7 +110,7 @@ void RankWork(const std::optional<Rate>& nested, const Trials& cured, model::Con
 
 void AddRates(const model::Catalogue& catalogue, const Series& series, const Trials& cured,
               model::Confirmation& outage) {
-  const std::vector<Fault> failures = InMostOfAnyPeer(catalogue, series.stayed, &Trial::failures);
+  const std::vector<Fault> failures = InMostOfAnyNode(catalogue, series.stayed, &Trial::failures);
   const std::optional<Fault> lead = model::CauseOf(outage);
   std::vector<Rate> all;
   for (const Fault& fault : outage.persists)

@@ -78,7 +78,7 @@ class Searching {
         if (suspect.rank == rank && suspect.state == Standing::kPromising)
           Ask({suspect.fault}, std::max(1, needed_ - suspect.prevented), search);
       if (!search.missing.empty() || !search.prevented_by.empty() || Narrow(search)) break;
-      if (made_ >= kKnockOutsMax) continue;
+      if (made_ >= kAblationsMax) continue;
       search.is_hopeful =
           AskCopiesAtOnce(search) || (rank == Rank::kTimeOut && results_.size() < kAlone) || AskAllAtOnce(search);
       if (search.missing.empty()) AskUntried(rank, search);
@@ -200,7 +200,7 @@ class Searching {
           (smallest == nullptr || one.first.size() < smallest->first.size()))
         smallest = &one;
     if (smallest == nullptr) return false;
-    search.is_hopeful = 2 * made_ < kKnockOutsMax;
+    search.is_hopeful = 2 * made_ < kAblationsMax;
     const auto& [whole, votes] = *smallest;
     const std::vector<const Tried*> members = SuspectsIn(whole);
     for (size_t part = (members.size() + 1) / 2;; part = (part + 1) / 2) {

@@ -2,7 +2,7 @@
 //
 //   each that keeps firing => forced for a moment in a healthy system => the extra iterations of that loop
 //
-// A knock-out shows nothing where a second loop sustains the outage too, or where the system cannot do without the check.
+// An ablation shows nothing where a second loop sustains the outage too, or where the system cannot do without the check.
 // The outage shows that the slow loop fires the check, and this shows the way back. Pure.
 #pragma once
 

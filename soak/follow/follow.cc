@@ -454,7 +454,7 @@ class FollowUp {
   // It needs a line if its service level is back, or if its slowed loop has no time for more than its usual work and so
   // may just keep its backlog. Without hooks its signs have to do.
   bool NeedsLine() const {
-    if (std::ranges::any_of(InMostOfAnyPeer(catalogue_, stayed(), &Trial::failures), model::IsActivity)) return false;
+    if (std::ranges::any_of(InMostOfAnyNode(catalogue_, stayed(), &Trial::failures), model::IsActivity)) return false;
     if (IsAsConfigured() && stayed().front()->hides_work) return false;
     if (HasFullWindow() && ShareOfItsWork(*stayed().front())) return true;
     return std::ranges::all_of(stayed(), [](const Trial* one) { return one->health && one->health->back; });

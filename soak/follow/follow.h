@@ -34,10 +34,10 @@ struct Outage {
   State state = State::kUnconfirmed;
   model::Trigger trigger = {};                 // With the length of `series`.
   Series series = {};                          // The last that was begun, or the one that confirms it.
-  Search search = {};                          // Of kConfirmed, and of damage that knock-outs showed.
+  Search search = {};                          // Of kConfirmed, and of damage that ablations showed.
   const model::Trial* slow = nullptr;          // Of kRefuted: the full window in which it healed.
   std::string why = {};                        // Of kDamage and kUnclear.
-  model::Clock clock = model::Clock::kReal;    // Of its knock-outs, and of the trials that shrink it.
+  model::Clock clock = model::Clock::kReal;    // Of its ablations, and of the trials that shrink it.
   std::vector<model::TrialPlan> missing = {};  // For its confirmation, or else for its explanation.
   std::vector<model::TrialPlan> further = {};  // They add evidence, and no verdict waits for them.
   // They look for further lines, or for an error that the system keeps. No verdict waits for them either.
@@ -57,7 +57,7 @@ inline bool IsLive(const Outage& outage) {
 }
 
 // It is confirmed under a cost, and no time-out or limit explains it. Another scenario may show one of its loops alone.
-inline bool ResistsKnockOuts(const Outage& outage) {
+inline bool ResistsAblations(const Outage& outage) {
   return outage.state == State::kConfirmed && outage.condition.slowed && outage.search.prevented_by.empty() &&
          (outage.search.trials > 0 || !outage.search.missing.empty()) &&
          (outage.search.missing.empty() || !outage.search.is_hopeful);

@@ -134,7 +134,7 @@ class SizeTest {
     return Sized{.next = table_.Next({stayed.setup, wait, model::TrialRole::kControl, {}, 0, stayed.clock})};
   }
 
-  // Chance decides which of equal members serves a recovery, so it takes two recoveries, and an idle stress is repeated.
+  // Chance decides which of equal nodes serves a recovery, so it takes two recoveries, and an idle stress is repeated.
   Sized Judge(const Trials& trials, int64_t times) const {
     const auto ends = [&](SizeResult result, const Trial& trial) {
       const disturb::Stress* stress = disturb::StressOf(disturb::SlowedSite(outage_.condition, {}));

@@ -87,7 +87,7 @@ void AddCopies(std::vector<Suspect>& suspects) {
 }
 
 // Where a healthy system never asks a timer, both of its answers are new. The far commoner one means "not yet", and so
-// does the return that it leads to. Their knock-out would fire the time-out, and spoil any group that has them.
+// does the return that it leads to. Their ablation would fire the time-out, and spoil any group that has them.
 bool MeansNotYet(const Suspect& one, std::span<const Suspect> all, const Trials& stayed) {
   return one.rank <= Rank::kInNewCode && ChecksTime(one.site->role) && !IsReversed(*stayed.front(), one.fault) &&
          std::ranges::any_of(all, [&](const Suspect& fires) {
@@ -122,7 +122,7 @@ std::vector<Suspect> SuspectsOf(const model::Catalogue& catalogue, const Series&
                                  [&](const Suspect& other) { return other.rank == one.rank && test(*other.site); });
     };
     const model::Site& site = *one.site;
-    // `if (!Wait(deadline)) return kTimedOut;` has two fault points, and one knock-out will do.
+    // `if (!Wait(deadline)) return kTimedOut;` has two sites, and one ablation will do.
     if (site.kind == model::Kind::kNegation && any([&](const model::Site& other) {
           return !model::HasOutcomes(other.kind) && other.function == site.function && other.line == site.line;
         }))

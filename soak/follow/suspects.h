@@ -38,7 +38,7 @@ bool AreCopies(const model::Site& one, const model::Site& other);
 // By rank. Within one, a time-out comes before the callers that only pass it on, and a setting before other values.
 std::vector<Suspect> SuspectsOf(const model::Catalogue& catalogue, const Series& series);
 
-// Whether a time-out or a library error keeps occurring that no knock-out can reach. It may sustain the outage.
+// Whether a time-out or a library error keeps occurring that no ablation can reach. It may sustain the outage.
 bool HasUntouchable(const model::Catalogue& catalogue, const Series& series);
 
 }  // namespace csnake::soak

@@ -108,7 +108,7 @@ void AddRamp(const Measures& measures, const Series& loop, model::Borne& borne) 
 int64_t StepNs(const Measures& measures) {
   const Series* loop = LoopOf(measures);
   const double rate = loop == nullptr ? 0 : UsualRate(measures, *loop);
-  const auto telling_ns = rate > 0 ? std::min<double>(kSweepWatchNs, kTellingIterations * kSecond / rate) : 0;
+  const auto telling_ns = rate > 0 ? std::min<double>(kSweepWindowNs, kTellingIterations * kSecond / rate) : 0;
   return std::max({kQuietNs, 2 * measures.health_gap_ns(), static_cast<int64_t>(telling_ns)});
 }
 

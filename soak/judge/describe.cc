@@ -220,7 +220,7 @@ std::vector<model::ExtraWork> AllIn(const Measures& measures) {
   return counts;
 }
 
-// What a recovery has moved through each device. A member that was away gets no more than it has missed, but all of it at
+// What a recovery has moved through each device. A node that was away gets no more than it has missed, but all of it at
 // once. What a new leader keeps doing to the end is its steady load.
 void AddDevices(const Measures& measures, std::vector<model::ExtraWork>& extra) {
   const Span watch = measures.watch(), last = watch.Part(2, 3);
@@ -259,8 +259,8 @@ double StressIn(const Measures& measures) {
   const model::Condition& condition = record.plan.setup.condition;
   const auto slowed = std::ranges::find(record.series, condition.slowed, &Series::fault);
   double most = 0;
-  for (auto span = measures.Last(kSweepWatchNs, {0, record.looks.size()}); span && slowed != record.series.end();
-       span = measures.Last(kSweepWatchNs, {0, span->begin}))
+  for (auto span = measures.Last(kSweepWindowNs, {0, record.looks.size()}); span && slowed != record.series.end();
+       span = measures.Last(kSweepWindowNs, {0, span->begin}))
     most = std::max(most, measures.Rate(*slowed, *span) * static_cast<double>(condition.cost_ns) / kSecond);
   return std::min(1.0, most);
 }

@@ -76,7 +76,7 @@ class Observation {
     const int64_t watched_ns = measures_.Length(watch_), trigger_ns = TriggerNs(measures_);
     if (!level_.IsCalm())
       return record_.plan.setup.condition.slowed &&
-             watched_ns >= kLeastDrainNs + (kStrainedWatchTriggers * trigger_ns) &&
+             watched_ns >= kLeastDrainNs + (kStrainedWindowTriggers * trigger_ns) &&
              !measures_.IsHealthBack(watch_.Part(1, 3)) && !measures_.IsHealthBack(watch_.Part(2, 3)) &&
              !level_.Improves(watch_);
     // Under a cost health may stay for some time-outs before it falls, and a collapse after an early release would pass
@@ -84,7 +84,7 @@ class Observation {
     const auto quiet = Quiet(watch_);
     const auto strained = quiet ? IsStrained(measures_, *quiet) : std::nullopt;
     if (!quiet || quiet->begin < level_.back().begin ||
-        (strained && watched_ns < kLeastDrainNs + (kSweepWatchTriggers * trigger_ns)))
+        (strained && watched_ns < kLeastDrainNs + (kSweepWindowTriggers * trigger_ns)))
       return false;
     if (strained && measures_.health_gap_ns() > 0) return !*strained && measures_.Length(*quiet) >= trigger_ns;
     if (std::ranges::any_of(measures_.Looks(*quiet), &TrialLook::held) || measures_.Fails(*quiet)) return false;
@@ -106,7 +106,8 @@ class Observation {
     // Dips that controls have too are no part of the recovery.
     size_t end = watch_.end;
     if (level_.IsCalm())
-      for (end = level_.back().begin; end < watch_.end && measures_.Length({level_.back().begin, end}) < kSweepWatchNs;)
+      for (end = level_.back().begin;
+           end < watch_.end && measures_.Length({level_.back().begin, end}) < kSweepWindowNs;)
         ++end;
     trial.unavailable_ns = UnavailableNs(measures_, end);
     trial.back_ns = BackNs(measures_, end);
@@ -180,7 +181,7 @@ class Observation {
     const int64_t watched_ns = measures_.Length(watch_);
     const bool is_first = record_.plan.role == TrialRole::kSweep && !window_.is_brief;
     const int64_t doubt_ns =
-        is_first ? std::min(window_.patience_ns, std::max(window_.calm_ns, kSweepWatchTriggers * TriggerNs(measures_)))
+        is_first ? std::min(window_.patience_ns, std::max(window_.calm_ns, kSweepWindowTriggers * TriggerNs(measures_)))
                  : window_.patience_ns;
     const int64_t end_ns = window_.is_brief ? window_.horizon_ns : window_.patience_ns;
     const auto quiet = Quiet(watch_);
@@ -193,8 +194,8 @@ class Observation {
         return std::nullopt;
       if (!RatesMoved(measures_, *quiet)) return TrialOutcome{Outcome::kRecovered};
       // Rates that have moved may be the beginning of a storm, which health shows only some values later.
-      return watched_ns < std::min(kSweepWatchNs, end_ns) ? std::nullopt
-                                                          : std::optional(Settled("it settled in another state"));
+      return watched_ns < std::min(kSweepWindowNs, end_ns) ? std::nullopt
+                                                           : std::optional(Settled("it settled in another state"));
     }
     if (watched_ns < doubt_ns) return std::nullopt;
     if (KeepsFailing(measures_, watch_)) {
@@ -234,7 +235,7 @@ class Observation {
         (measures_.IsHealthBack(*step) && measures_.IsHealthBack(step->Part(1, 2)) && AllRun(*step) &&
          !measures_.Fails(*step) && !RatesMoved(measures_, *step)))
       return TrialOutcome{Outcome::kRecovered};
-    if (measures_.Length(watch_) < kSweepWatchNs) return std::nullopt;
+    if (measures_.Length(watch_) < kSweepWindowNs) return std::nullopt;
     return TrialOutcome{Outcome::kUndecided, "it was not observed to the end of its recovery"};
   }
 
@@ -244,7 +245,7 @@ class Observation {
     const Span last = watch_.Part(2, 3);
     if (IsInCrashLoop()) return {Outcome::kStayed, "a server ends and is restarted again and again"};
     if (level_.lack() == Lack::kFrozen && !record_.looks.back().missing)
-      return {Outcome::kDown, "the system stands still: it reaches no fault point"};
+      return {Outcome::kDown, "the system stands still: it reaches no site"};
     if (!record_.missing.empty()) return {Outcome::kDown, record_.missing + " ended and was not started again"};
     if (level_.lack() == Lack::kProcess) return {Outcome::kDown, "a process ends again and again"};
     if (level_.lack() == Lack::kDrift) return {Outcome::kStayed, "a signal keeps drifting out of its bounds"};
@@ -308,7 +309,7 @@ std::optional<TrialOutcome> Spoiled(const Measures& measures) {
   if (record.ended_well) return Void(record.ending);
   if (record.not_made.empty()) return std::nullopt;
   if (measures.Length(all) >= kQuietNs && measures.IsFrozen(all.Part(1, 2)))
-    return Void("the soak stood still without a trigger: it ran, but reached no fault point any more");
+    return Void("the soak stood still without a trigger: it ran, but reached no site any more");
   if (record.lacks_process)
     return TrialOutcome{.outcome = Outcome::kNotMade, .note = record.not_made, .caveat = Caveat::kNoSuchProcess};
   const bool is_idle = IsRamp(record.plan) && model::IsActivity(*record.plan.trigger.fault) && LacksCost(record);
@@ -316,18 +317,18 @@ std::optional<TrialOutcome> Spoiled(const Measures& measures) {
       .outcome = Outcome::kNotMade, .note = record.not_made, .caveat = is_idle ? Caveat::kIdleStress : Caveat::kNone};
 }
 
-// A system that served next to nothing before its trigger has nothing to come back to. Its goodput is held against that of
+// A system that served next to nothing before its trigger has nothing to come back to. Its health is held against that of
 // the instances before it, and against the soak's rate. Empty: it served enough.
 std::string WhyNothingServed(const Measures& measures) {
   constexpr double kNextToNothing =
-      0.05;  // A request may count for less than one unit of goodput, but hardly for so little.
+      0.05;  // A request may count for less than one unit of health, but hardly for so little.
   const TrialRecord& record = measures.record();
   if (measures.health_gap_ns() == 0 || model::IsProbe(record.plan.role)) return "";
   const auto chosen = static_cast<double>(record.plan.setup.condition.rate);
   const double rate = chosen > 0 ? std::min(chosen, record.rate_today) : record.rate_today;
   const double own = measures.Health(measures.before()), others = record.healthy_health.value_or(0);
   const std::string why =
-      fmt::format("the system served next to nothing before any trigger: its goodput was {:.3g}", own);
+      fmt::format("the system served next to nothing before any trigger: its health was {:.3g}", own);
   if (own * static_cast<double>(measures.sources().round) < kNextToNothing * rate)
     return fmt::format("{}, at a `rate` of {:g}", why, rate);
   if (own < kNextToNothing * others) return fmt::format("{}, and that of other instances {:.3g}", why, others);
@@ -344,7 +345,7 @@ std::optional<TrialOutcome> Qualified(const Measures& measures, const Observatio
     verdict = {Outcome::kRecovered, "it fell back when the ablation ended", true, false, Caveat::kFellBack};
   // The event's command may still act, or fail.
   if (verdict.outcome == Outcome::kRecovered && !record.unfinished.empty()) {
-    if (measures.Length(measures.watch()) < observation.window().calm_ns + kSweepWatchNs) return std::nullopt;
+    if (measures.Length(measures.watch()) < observation.window().calm_ns + kSweepWindowNs) return std::nullopt;
     verdict = not_made(record.unfinished);
   }
   if (measures.IsStarved({record.trigger_begin, record.looks.size()}))

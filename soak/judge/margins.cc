@@ -14,8 +14,8 @@
 namespace csnake::soak {
 namespace {
 
+using model::HeadroomSeries;
 using model::Margin;
-using model::MarginSeries;
 using model::Series;
 
 constexpr double kAlmost = 0.99;  // The greatest share of what did not fire.
@@ -34,7 +34,7 @@ struct Evidence {
   model::Role role = {};
   const Series* fired = nullptr;     // Null: it never occurred in this system.
   const Series* opposite = nullptr;  // The other outcome of its condition.
-  std::vector<const MarginSeries*> distances = {};
+  std::vector<const HeadroomSeries*> distances = {};
 };
 
 Times TimesOf(const Measures& measures) {
@@ -48,14 +48,14 @@ Times TimesOf(const Measures& measures) {
 }
 
 // The looks of the span in which the comparison was made.
-std::vector<size_t> Asked(const MarginSeries& series, Span span) {
+std::vector<size_t> Asked(const HeadroomSeries& series, Span span) {
   std::vector<size_t> looks;
   for (size_t look = span.begin; look < span.end; ++look)
     if (series.least[look] >= 0) looks.push_back(look);
   return looks;
 }
 
-std::vector<double> LeastIn(const MarginSeries& series, Span span) {
+std::vector<double> LeastIn(const HeadroomSeries& series, Span span) {
   std::vector<double> values;
   values.reserve(span.end - span.begin);
   for (size_t look = span.begin; look < span.end; ++look)
@@ -64,7 +64,7 @@ std::vector<double> LeastIn(const MarginSeries& series, Span span) {
 }
 
 // The greatest distance, without those of a deadline in a far future that stands for "never".
-double Farthest(const MarginSeries& series) {
+double Farthest(const HeadroomSeries& series) {
   std::vector<double> usual = LeastIn(series, {0, series.least.size()});
   std::erase(usual, 0.0);
   if (usual.empty()) return 0;
@@ -77,7 +77,7 @@ double Farthest(const MarginSeries& series) {
   return farthest;
 }
 
-double ShareIn(const MarginSeries& series, Span span) {
+double ShareIn(const HeadroomSeries& series, Span span) {
   const std::vector<double> values = LeastIn(series, span);
   const double farthest = Farthest(series);
   if (values.empty() || farthest == 0) return kUnmeasured;
@@ -85,7 +85,7 @@ double ShareIn(const MarginSeries& series, Span span) {
 }
 
 // Whether the distance stopped falling with the trigger. That of a timer falls in any case, until the timer fires.
-bool Relented(const MarginSeries& series, const Times& times, double nearest, double approach) {
+bool Relented(const HeadroomSeries& series, const Times& times, double nearest, double approach) {
   const std::vector<size_t> asked = Asked(series, times.since);
   if (series.least[asked.back()] >= nearest + kComesBack * approach) return true;
   // A deadline is asked only while something is pending.
@@ -95,7 +95,7 @@ bool Relented(const MarginSeries& series, const Times& times, double nearest, do
 }
 
 // The share of the approach that was made within `span`; 0 when the comparison was not made there.
-double MadeIn(const MarginSeries& series, Span span, double base, double approach) {
+double MadeIn(const HeadroomSeries& series, Span span, double base, double approach) {
   const std::vector<double> values = LeastIn(series, span);
   return values.empty() ? 0 : (base - std::ranges::min(values)) / approach;
 }
@@ -110,7 +110,7 @@ bool IsAsLong(double approach, bool is_wait, double length_ns, std::array<double
 
 // Whether a longer trigger would take more. A queue that a load with few connections has filled levels off, and a busy
 // machine makes a single late answer at any time. A thread that was stalled itself sees the whole approach at the end.
-bool GrowsWithTrigger(const MarginSeries& series, const Times& times, bool is_limit, double base, double approach) {
+bool GrowsWithTrigger(const HeadroomSeries& series, const Times& times, bool is_limit, double base, double approach) {
   const double half = MadeIn(series, times.trigger.Part(0, 2), base, approach);
   const double three_quarters = MadeIn(series, times.trigger.Part(2, 4), base, approach);
   if (half > kMadeInHalf[1]) return false;
@@ -122,7 +122,7 @@ bool GrowsWithTrigger(const MarginSeries& series, const Times& times, bool is_li
 }
 
 // The length of the trigger at which the distance would be 0; 0 when the trigger did not clearly bring it nearer.
-int64_t Extrapolate(const MarginSeries& series, const Times& times, bool is_limit) {
+int64_t Extrapolate(const HeadroomSeries& series, const Times& times, bool is_limit) {
   const std::vector<double> rest = LeastIn(series, times.rest), soon = LeastIn(series, times.soon);
   if (soon.empty() || times.length_ns == 0) return 0;
   const double nearest = std::ranges::min(soon);
@@ -148,7 +148,7 @@ int64_t FiredAfter(const Measures& measures, const Evidence& evidence, const Tim
   return std::min(measures.Length({times.soon.begin, end}), times.length_ns);
 }
 
-void AddDistances(const MarginSeries& series, const model::Role& role, const Times& times, Margin& margin) {
+void AddDistances(const HeadroomSeries& series, const model::Role& role, const Times& times, Margin& margin) {
   if (series.is_wait) margin.wait_ns = std::max<int64_t>(margin.wait_ns, std::llround(Farthest(series)));
   // A part of a condition that is met in health is not what keeps the condition from firing.
   if (std::ranges::count(LeastIn(series, times.rest), 0.0) > 0) return;
@@ -169,7 +169,7 @@ std::optional<Margin> MarginOf(const Measures& measures, const model::Fault& fau
   // Of an error without a measured distance, the counts only tell that its guard was reached at some time.
   bool asked = occurs(evidence.fired, all) || occurs(evidence.opposite, all) ||
                (!model::HasOutcomes(fault.kind) && evidence.distances.empty());
-  for (const MarginSeries* series : evidence.distances) {
+  for (const HeadroomSeries* series : evidence.distances) {
     asked |= !LeastIn(*series, all).empty();
     AddDistances(*series, evidence.role, times, margin);
   }
@@ -191,7 +191,7 @@ std::map<model::Fault, Evidence> EvidenceIn(const model::TrialRecord& record) {
     if (model::HasOutcomes(other.kind) && HasMargin(other, series.role))
       all.try_emplace(other, series.role).first->second.opposite = &series;
   }
-  for (const MarginSeries& series : record.margins)
+  for (const HeadroomSeries& series : record.margins)
     if (const auto evidence = all.find(series.fault); evidence != all.end())
       evidence->second.distances.push_back(&series);
   // What the trigger forces says nothing about the system.
@@ -201,14 +201,14 @@ std::map<model::Fault, Evidence> EvidenceIn(const model::TrialRecord& record) {
 }
 
 // A timer is a distance that falls at the pace of the clock.
-int64_t TimerNs(const Measures& measures, const MarginSeries& series, Span since) {
+int64_t TimerNs(const Measures& measures, const HeadroomSeries& series, Span since) {
   const std::vector<size_t> asked = Asked(series, since);
   double longest_ns = 0;
   for (size_t begin = 0, end = 1; end < asked.size(); ++end) {
     if (series.least[asked[end]] > series.least[asked[end - 1]]) begin = end;
     const double from = series.least[asked[begin]], fall = from - series.least[asked[end]];
     const int64_t length_ns = measures.Length({asked[begin], asked[end]});
-    if (length_ns >= kSweepWatchNs &&
+    if (length_ns >= kSweepWindowNs &&
         IsAsLong(fall, series.is_wait, static_cast<double>(length_ns), {kKeepsUp, 1 / kKeepsUp}))
       longest_ns = std::max(longest_ns, static_cast<double>(length_ns) * from / fall);
   }
@@ -228,7 +228,7 @@ void KeepNearest(std::vector<Margin>& margins, const std::map<model::Fault, Evid
     const model::Role& role = evidence.at(margin.fault).role;
     const bool is_listed = (ChecksTime(role) || ChecksLimit(role)) && margin.at_rest < 1;
     const bool has_room =
-        NearnessOf(margin) < 0 ? unmeasured++ < kUnmeasuredKept : is_listed || others++ < kMarginsKept;
+        NearnessOf(margin) < 0 ? unmeasured++ < kUnmeasuredKept : is_listed || others++ < kHeadroomsKept;
     if (has_room || margin.fires_after_ns > 0) kept.push_back(margin);
   }
   margins = std::move(kept);
@@ -244,7 +244,7 @@ int64_t LongestBackOffNs(const Measures& measures) {
     if (!ChecksTime(series.role) || Measures::Count(series, measures.watch()) < kDeviations ||
         !measures.IsNew(series, since))
       continue;
-    for (const MarginSeries& distances : record.margins)
+    for (const HeadroomSeries& distances : record.margins)
       if (distances.fault.site == series.fault.site && distances.fault != series.fault)
         longest_ns = std::max(longest_ns, TimerNs(measures, distances, since));
   }

@@ -31,7 +31,7 @@ class Measures {
 
   const model::TrialRecord& record() const { return record_; }
   Span before() const { return {0, record_.trigger_begin}; }
-  // What is judged: the looks after the trigger, or after the release of a knock-out.
+  // What is judged: the looks after the trigger, or after the release of an ablation.
   Span watch() const { return {record_.released.value_or(record_.trigger_end), record_.looks.size()}; }
   std::span<const model::TrialLook> Looks(Span span) const {
     return std::span(record_.looks).subspan(span.begin, span.end - span.begin);
@@ -72,7 +72,7 @@ class Measures {
   int64_t health_gap_ns() const { return health_gap_ns_; }  // The usual time between two values.
   double usual_health() const { return usual_health_; }
   double Health(Span span) const;
-  double ExpectedHealth() const;        // The usual one, without a killed member's share.
+  double ExpectedHealth() const;        // The usual one, without a killed node's share.
   double HealthNoise(Span span) const;  // By so much its mean in the span may differ by chance.
   // The same of a span of this length, with the error of the usual health, as a share of the expected one.
   double NoiseShare(int64_t length_ns) const;

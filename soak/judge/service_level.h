@@ -2,7 +2,7 @@
 //
 // The service level is back while health is within the controls' noise or 5 %, every server that CSnake did not remove
 // is ready, and no signal is outside its bounds or drifting out of them. Dips that controls have too do not count, and
-// neither does a killed member's share of the health. Pure. Cost: linear in the looks.
+// neither does a killed node's share of the health. Pure. Cost: linear in the looks.
 #pragma once
 
 #include <cstdint>

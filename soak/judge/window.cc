@@ -56,7 +56,7 @@ Window FullWindow(const TrialPlan& plan, int64_t pace_ns, int64_t timeout_ns, in
 // that a stall has set off, so the search with stalls needs none.
 Window BriefWindow(const TrialPlan& plan, int64_t pace_ns, const Window& full) {
   const bool is_stressed = !plan.setup.condition.IsNone(), is_real = plan.clock == Clock::kReal;
-  int64_t calm_ns = full.calm_ns, patience_ns = std::max(kSweepWatchNs, kSweepWatchTriggers * pace_ns);
+  int64_t calm_ns = full.calm_ns, patience_ns = std::max(kSweepWindowNs, kSweepWindowTriggers * pace_ns);
   if (plan.role == TrialRole::kKnockOut || plan.trigger.IsNothing() ||
       (plan.trigger.fault && plan.role != TrialRole::kConfirm && (is_stressed || is_real)))
     calm_ns = kQuietNs;
@@ -64,7 +64,7 @@ Window BriefWindow(const TrialPlan& plan, int64_t pace_ns, const Window& full) {
     patience_ns = plan.role == TrialRole::kConfirm
                       ? DrainNs(pace_ns)
                       : std::max(kLeastDrainNs,
-                                 (SlowsRecovery(plan.setup.condition) ? kRounds : kStrainedWatchTriggers) * pace_ns);
+                                 (SlowsRecovery(plan.setup.condition) ? kRounds : kStrainedWindowTriggers) * pace_ns);
   else if (plan.role == TrialRole::kConfirm)
     patience_ns = std::max(kLeastDrainNs, kRounds * pace_ns);
   else if (IsFirstAsConfigured(plan) && !plan.trigger.fault)
@@ -110,7 +110,7 @@ Window WindowOf(const TrialPlan& plan, int64_t trigger_ns, const Allowance& allo
     window.patience_ns = std::max(window.patience_ns, allowance.bound_ns + kQuietNs);
   // Few values of health tell nothing, however short the time-outs are.
   window.calm_ns = std::max({window.calm_ns, kQuietNs, (window.is_brief ? 2 : kTellingValues) * gap_ns});
-  window.patience_ns = std::max({window.patience_ns, window.calm_ns, kSweepWatchNs, 6 * gap_ns});
+  window.patience_ns = std::max({window.patience_ns, window.calm_ns, kSweepWindowNs, 6 * gap_ns});
   window.horizon_ns = std::max(window.horizon_ns, window.patience_ns);
   return window;
 }

@@ -48,7 +48,7 @@ std::string HowTrialsDiffer(const Trial& simulated, const Trial& real) {
 
 }  // namespace
 
-// Of equal lengths, the fault that cost most downtime has struck the member whose absence sets off the time-outs.
+// Of equal lengths, the fault that cost most downtime has struck the node whose absence sets off the time-outs.
 std::optional<model::TrialPlan> PlanForBothClocks(const Demands& demands, std::span<const Required> required) {
   if (std::ranges::count(required, Required::State::kOpen, &Required::state) > 0 ||
       std::ranges::all_of(required, [](const Required& one) { return !one.trial || SuspectOf(*one.trial).empty(); }))

@@ -184,7 +184,7 @@ class CostExplorer {
                                        .cost_ns = RoundLevel(static_cast<double>(length_ns) / feeder.work.iterations),
                                        .recovery_ns = length_ns};
       // Another call counts other iterations, so the cost does not tell whether this was tried.
-      // Chance decides which of equal members recovers, so a trial in which the loop did not run is repeated.
+      // Chance decides which of equal nodes recovers, so a trial in which the loop did not run is repeated.
       int tries = 0;
       for (const auto& [key, row] : table_.Slowing(condition))
         for (const Trial* trial : row)

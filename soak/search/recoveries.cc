@@ -26,7 +26,7 @@ struct Recovery {
   const Trial* trial = nullptr;
   model::ExtraWork work;
   const disturb::Stress* stress = nullptr;
-  std::vector<model::Fault> victims = {};  // Each stands for a server, in the first of equal members.
+  std::vector<model::Fault> victims = {};  // Each stands for a server, in the first of equal nodes.
   bool restarts = false;                   // They read their own data again.
 
   // The cost with which it takes `length_ns`, or the highest that the device and the steady load allow.
@@ -79,7 +79,7 @@ std::vector<Recovery> RecoveriesOf(const Searched& soak, int64_t length_ns) {
     return std::pair(soak.subject.IsSearched(one->trigger), one->made_ns + one->real_ns);
   });
   const bool has_peers = std::ranges::any_of(soak.subject.survey.reached, [&](const Reached& reached) {
-    return InFirstPeer(soak.catalogue, reached.trigger.fault) != reached.trigger.fault;
+    return InFirstNode(soak.catalogue, reached.trigger.fault) != reached.trigger.fault;
   });
   std::vector<Recovery> all;
   for (const Trial* trial : trials)
@@ -92,7 +92,7 @@ std::vector<Recovery> RecoveriesOf(const Searched& soak, int64_t length_ns) {
         if (event->automatic && !event->faults.empty()) continue;
         one.restarts = config::KindOf(*event).fate == disturb::Fate::kRestarts;
         for (const std::string& victim : event->victims)
-          one.victims.push_back(InFirstPeer(soak.catalogue, model::FaultOf(model::Activity::kConnect, victim)));
+          one.victims.push_back(InFirstNode(soak.catalogue, model::FaultOf(model::Activity::kConnect, victim)));
       }
       if (std::ranges::none_of(all, [&](const Recovery& other) { return one.IsLike(other); })) all.push_back(one);
     }

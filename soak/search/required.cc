@@ -137,9 +137,9 @@ int64_t ExpectedNs(const TrialPlan& plan, const Allowance& allowance) {
       WindowOf(plan, plan.trigger.length_ns > 0 ? plan.trigger.length_ns : kStallNs.front(), allowance);
   if (plan.role == model::TrialRole::kControl) return plan.trigger.length_ns + window.horizon_ns;
   if (model::Repeats(plan.role)) return LengthNs(plan) + window.patience_ns;
-  const int64_t busy_ns = std::min(2 * window.patience_ns, std::max(2 * kSweepWatchNs, kRounds * LengthNs(plan)));
+  const int64_t busy_ns = std::min(2 * window.patience_ns, std::max(2 * kSweepWindowNs, kRounds * LengthNs(plan)));
   return LengthNs(plan) + (window.is_brief ? std::max(window.calm_ns, busy_ns)
-                                           : std::max(window.calm_ns, LengthNs(plan)) + kSweepWatchNs);
+                                           : std::max(window.calm_ns, LengthNs(plan)) + kSweepWindowNs);
 }
 
 bool IsLongInRealTime(const TrialPlan& plan) {

@@ -31,7 +31,7 @@ struct Required {
   enum class State : uint8_t {
     kOpen,
     kDone,  // The system recovered, or it did not and outages.h follows that up.
-    // A scenario whose fault point the load no longer reaches; an automatic event, or a length, that has no effect.
+    // A scenario whose site the load no longer reaches; an automatic event, or a length, that has no effect.
     kImpossible,
   };
   model::TrialPlan plan;

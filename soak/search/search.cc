@@ -43,7 +43,7 @@ std::set<std::optional<model::Fault>> SlowedInOutages(std::span<const Distinct> 
   std::set<std::optional<model::Fault>> slowed;
   for (const Distinct& group : groups) {
     const Outage& outage = *group.outage;
-    if (!IsLive(outage) || ResistsKnockOuts(outage) || outage.is_note || NeedsInjectedError(outage) ||
+    if (!IsLive(outage) || ResistsAblations(outage) || outage.is_note || NeedsInjectedError(outage) ||
         (outage.series.stayed.empty() && (!outage.condition.slowed || SignsOf(outage.first()) < 2)))
       continue;
     slowed.insert(outage.condition.slowed);
@@ -212,7 +212,7 @@ void SoakSearch::WantShrunk(const Outage& outage) {
     probe->clock = subject_.survey.clock;
     wanted_.push_back({*probe, Priority::kLikely, true});
   } else if (const Edge edge = ShrinkStress(table_, outage.scenario()); edge.next && edge.vulnerability) {
-    want(*edge.next, edge.vulnerability->rough && !ResistsKnockOuts(outage) ? Priority::kNext : Priority::kRest);
+    want(*edge.next, edge.vulnerability->rough && !ResistsAblations(outage) ? Priority::kNext : Priority::kRest);
   }
 }
 
@@ -250,7 +250,7 @@ void SoakSearch::WantFollowUps(const Distinct& one) {
       wanted_.push_back({plan, as_configured ? Priority::kLast : Priority::kNext, true});
   for (const TrialPlan& plan : outage.further) wanted_.push_back({plan, Priority::kLast, !as_configured});
   // Ablations with little hope come after most exploration, and the check at a larger size must not wait for them.
-  if (!outage.missing.empty() && !ResistsKnockOuts(outage)) return;
+  if (!outage.missing.empty() && !ResistsAblations(outage)) return;
   if (const auto larger = SizeOf(outage).next) wanted_.push_back({*larger, Priority::kNext, true});
   if (!outage.missing.empty()) return;
   WantShrunk(outage);

@@ -48,7 +48,7 @@ bool Searched::MaySlow(const model::Fault& device) const {
              .empty();
 }
 
-bool Searched::IsOfRole(const model::Trigger& trigger) const { return InFirstPeer(catalogue, trigger) == trigger; }
+bool Searched::IsOfRole(const model::Trigger& trigger) const { return InFirstNode(catalogue, trigger) == trigger; }
 
 Wanted Searched::Explore(model::TrialPlan plan, Priority priority) const {
   plan.clock = clock();

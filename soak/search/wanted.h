@@ -102,7 +102,7 @@ struct Searched {
 
   model::Clock clock() const { return subject.survey.clock; }
   bool MaySlow(const model::Fault& device) const;      // False for code.
-  bool IsOfRole(const model::Trigger& trigger) const;  // False if its victim is only a further one of equal members.
+  bool IsOfRole(const model::Trigger& trigger) const;  // False if its victim is only a further one of equal nodes.
   Wanted Explore(model::TrialPlan plan, Priority priority) const;  // As a part of the search for a vulnerable state.
 };
 

@@ -70,7 +70,7 @@ def measure_all() -> None:
     for count in (20, 200, 2_000, 19_000):
         for command in ("gate", "baseline prune", "baseline update"):
             measure(f"{count} findings", "csnake-baseline.json", baseline(count), command)
-    # The command ends after it has read the guard, because the relay has no such fault point.
+    # The command ends after it has read the guard, because the relay has no such site.
     for count in (2, 20, 70_000):
         measure(f"{count} settings", "guard.yml", guard(count), "guard --run guard.yml")
     bomb = "version: 1\nx-0: &a0 x\n" + "".join(f"x-{i + 1}: &a{i + 1} [*a{i}, *a{i}]\n" for i in range(60))

@@ -27,11 +27,11 @@ CONFIG = "version: 1\nproject: {name: suite, include: [suite.c]}\ntests: [{adapt
 @dataclasses.dataclass(frozen=True)
 class Suite:
     tests: int
-    steps: int  # Each is a fault point, and a test reaches it from every caller.
+    steps: int  # Each is a site, and a test reaches it from every caller.
 
 
 def source(steps: int) -> str:
-    """Counts differ between tests and between fault points, so that the store cannot compress them away."""
+    """Counts differ between tests and between sites, so that the store cannot compress them away."""
     chance = random.Random(1)
     lines = ["#include <stdlib.h>", "void csnake_body_begin(void) __attribute__((weak));",
              "void csnake_body_end(void) __attribute__((weak));", "static int Work(int n) { return rand() % n; }"]

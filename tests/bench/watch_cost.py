@@ -3,7 +3,7 @@
 
 Usage: tests/bench/watch_cost.py BIN, where BIN is the folder of the programs.
 
-Every thread of the system reaches every fault point in every look, and its limits and timeouts measure their margins.
+Every thread of the system reaches every site in every look, and its limits and timeouts measure their margins.
 The figure is that of the whole command: its start, the survey, looks, verdicts and the writing of trials.
 """
 import pathlib
@@ -12,7 +12,7 @@ import tempfile
 
 from usage import measure, printed, use_programs
 
-PARTS = 500  # Each has ten fault points.
+PARTS = 500  # Each has ten sites.
 THREADS = 4
 BUDGET = "60s"
 CONFIG = """version: 1
@@ -87,7 +87,7 @@ def main() -> None:
         trials = printed(["csnake", "runs", "--json"], folder).splitlines()
     if not trials:
         sys.exit("csnake made no trial")
-    print(f"{len(sites):,} fault points in {THREADS} threads, {len(trials)} trials in {used.wall:.0f} s: "
+    print(f"{len(sites):,} sites in {THREADS} threads, {len(trials)} trials in {used.wall:.0f} s: "
           f"csnake takes {used.own / used.wall:.1%} of a core, and the system with its supervisor "
           f"{(used.total - used.own) / used.wall:.1%}")
 

@@ -16,7 +16,7 @@ void Source(std::string_view bytes) {
   Require(impact::CompareCode(text, text).empty(), "a text differs from itself");
   const impact::Sources sources{.files = {"a.cc"}, .text_of = [&](const std::string&) { return std::optional(text); }};
   const impact::Changes changes = impact::ChangesIn({{"a.cc", impact::CompareCode(other, text).added}}, {}, sources);
-  Require(changes.functions.empty(), "a program without fault points has a function with some");
+  Require(changes.functions.empty(), "a program without sites has a function with some");
 }
 
 void BuildRecord(std::string_view bytes) {

@@ -1,4 +1,4 @@
-// Ids of fault points are those of their function and text: what stands around changes none (docs/formats.md#ids).
+// Ids of fault points are those of their function and text: what stands around changes none (store/formats.md#ids).
 #include <gtest/gtest.h>
 
 #include <algorithm>

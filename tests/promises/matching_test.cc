@@ -71,7 +71,7 @@ class MatchingTest : public testing::Test {
                  {.fail_on = {"new-confirmed", "new-plausible"}, .today = today});
   }
 
-  // The stored outage as knock-outs tell it: under another id, and with its line to repair.
+  // The stored outage as ablations tell it: under another id, and with its line to repair.
   model::Confirmation& Explain() {
     model::Confirmation& outage = analysis_.findings.confirmations.at(0);
     outage.explanation = model::Explanation::kCascade;
@@ -163,7 +163,7 @@ TEST_F(MatchingTest, BystandersAndFaultPointsThatAreGoneDoNotHideTheOutage) {
   baseline.stories[0].margin->trigger = {"restart"};
   const Finding finding = About(JudgeWith({.baseline = baseline}), kExplained);
   EXPECT_EQ(finding.status, Status::kKnown);
-  EXPECT_TRUE(finding.note.contains("a fault point that is gone: " + ToText(gone))) << finding.note;
+  EXPECT_TRUE(finding.note.contains("a site that is gone: " + ToText(gone))) << finding.note;
 }
 
 TEST_F(MatchingTest, WhatNamesAFaultPointThatIsLeftOutIsNotChecked) {
@@ -175,7 +175,7 @@ TEST_F(MatchingTest, WhatNamesAFaultPointThatIsLeftOutIsNotChecked) {
   for (const char* id : {kConfirmed, kPlausible}) {
     const Finding finding = About(JudgeWith({.baseline = baseline}), id);
     EXPECT_EQ(finding.status, Status::kNotChecked) << id;
-    EXPECT_TRUE(finding.note.contains("a fault point that is gone")) << finding.note;
+    EXPECT_TRUE(finding.note.contains("a site that is gone")) << finding.note;
   }
   const auto trigger = TriggerIn(guard, analysis_.catalogue);
   ASSERT_FALSE(trigger);

@@ -193,7 +193,7 @@ class Slow(unittest.TestCase):
         guard = self.new_build() / f"csnake-guards/{CONFIRMED}.yml"
         guard.write_text(guard.read_text().replace("Serve (src/shop.cc)", "Deleted (src/deleted.cc)"))
         said = output(guard.parents[1], "guard", "--run", str(guard), code=3)
-        self.assertRegex(said, r"^INCONCLUSIVE: .* no fault point any more at Deleted \(src/deleted.cc\)")
+        self.assertRegex(said, r"^INCONCLUSIVE: .* no site any more at Deleted \(src/deleted.cc\)")
 
 
 if __name__ == "__main__":

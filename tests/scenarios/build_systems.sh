@@ -3,9 +3,9 @@
 . "$(dirname "$0")/lib.sh"
 cp -r "$here/build_systems/." "$work"
 
-sites() { csnake sites list "$@" 2>/dev/null | sed -n 's/ fault points.*//p'; }
-has() { # has FILE PROGRAM: a fault point of this source file is known for the program
-  csnake sites list "$2" --file "$1" >/dev/null 2>&1 || die "no fault point of $1 in $2: $(csnake sites list "$2" --why 2>&1 | tail -n 20)"
+sites() { csnake sites list "$@" 2>/dev/null | sed -n 's/ sites.*//p'; }
+has() { # has FILE PROGRAM: a site of this source file is known for the program
+  csnake sites list "$2" --file "$1" >/dev/null 2>&1 || die "no site of $1 in $2: $(csnake sites list "$2" --why 2>&1 | tail -n 20)"
 }
 spools() { # spools COMMAND...: runs it recorded; the number of its processes' spools
   rm -rf "$work/spool" && mkdir "$work/spool"

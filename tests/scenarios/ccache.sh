@@ -7,7 +7,7 @@ cd "$work"
 export CCACHE_DIR=$work/cache CCACHE_SLOPPINESS=include_file_mtime,include_file_ctime
 unset CCACHE_DISABLE
 hits() { ccache --print-stats | awk '$1 ~ /^(direct|preprocessed)_cache_hit$/ { n += $2 } END { print n }'; }
-build() { # build WRAPPER: the object's fault points, from its catalogue
+build() { # build WRAPPER: the object's sites, from its catalogue
   rm -f sum.o
   ccache "$1" -O1 -c sum.cc -o sum.o
   strings sum.o | grep -cP '^S\t.*\t\t[^\t]*\t[0-9a-f]{16}\t[^\t]*$' || true

@@ -4,15 +4,15 @@
 cp -r "$here/commands/." "$work"
 cd "$work"
 
-sites() { # sites PROGRAM: how many fault points it has
-  csnake sites list "$1" 2>/dev/null | sed -n 's/ fault points.*//p'
+sites() { # sites PROGRAM: how many sites it has
+  csnake sites list "$1" 2>/dev/null | sed -n 's/ sites.*//p'
 }
-hooked() { # hooked PROGRAM COUNT: it runs as it should and has so many fault points
+hooked() { # hooked PROGRAM COUNT: it runs as it should and has so many sites
   local out; out=$("./$1") || die "$1 ended with $?"
   [[ $out == "sum 3" ]] || die "$1 says '$out'"
-  [[ $(sites "$1") == "$2" ]] || die "$1 has $(sites "$1") fault points, not $2"
+  [[ $(sites "$1") == "$2" ]] || die "$1 has $(sites "$1") sites, not $2"
 }
-unhooked() { ! csnake sites list "$1" >/dev/null 2>&1 || die "$1 has fault points"; }
+unhooked() { ! csnake sites list "$1" >/dev/null 2>&1 || die "$1 has sites"; }
 like_plain() { # like_plain ARGUMENTS...: same exit code and same messages as the compiler alone
   local a b ours=0 theirs=0
   a=$(csnake-c++ "$@" 2>&1) || ours=$?
@@ -35,7 +35,7 @@ csnake-c++ -pipe -save-temps=obj -static main.cc sum.cc -o static && hooked stat
 csnake-c++ -fno-exceptions -fno-rtti -DNO_THROW -fPIE -pie main.cc sum.cc -o bare && hooked bare 2
 for standard in c++11 c++14 c++17 c++20 c++23 gnu++17; do csnake-c++ -std=$standard main.cc sum.cc -o standard && hooked standard 3; done
 for standard in c99 gnu99 c11 c17; do csnake-cc -std=$standard -Wall -Werror gnu.c -o in_c && [[ $(./in_c) == "gnu 6" ]] || die "$standard"; done
-csnake-cc -Wall -Werror gnu.c -o in_c && [[ $(sites in_c) -ge 1 ]] || die "no fault point in C"
+csnake-cc -Wall -Werror gnu.c -o in_c && [[ $(sites in_c) -ge 1 ]] || die "no site in C"
 
 # Dependency files: the same bytes as the compiler's.
 for form in "-c main.cc -MD" "-c main.cc -o out.o -MMD -MP" "main.cc sum.cc -o out -MMD" "-c main.cc -MD -MF x.d" "-c main.cc -MMD -MT a -MQ b" \
@@ -89,8 +89,8 @@ expect 1 "CSNAKE_STRICT" env CSNAKE_STRICT=1 csnake-c++ -c clash.cc -o strict.o
 [[ ! -e strict.o ]] || die "an object in spite of CSNAKE_STRICT"
 csnake-c++ clash.o sum.cc -o clash 2>/dev/null && ./clash
 csnake sites list clash --why | grep -q "clash.cc:.*left out: the function does not compile with hooks" || die "no reason for the function"
-[[ $(sites clash) == 2 ]] || die "clash has $(sites clash) fault points"
-expect 0 "fewer fault points" csnake-c++ -c unit_clash.cc
+[[ $(sites clash) == 2 ]] || die "clash has $(sites clash) sites"
+expect 0 "fewer sites" csnake-c++ -c unit_clash.cc
 csnake-c++ unit_clash.o main.cc sum.cc -o unit_clash && hooked unit_clash 3
 csnake sites list unit_clash --why | grep -q "unit_clash.cc .*does not compile" || die "no reason for the unit"
 

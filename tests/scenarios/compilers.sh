@@ -22,7 +22,7 @@ int serve(int n) {
 #endif
 int main(int argc, char** argv) { return printf("%s %s\n", NAME, argv[0]) < 0 || serve(argc) < 0; }
 CODE
-by_gcc() { # by_gcc COMMAND...: it makes a server of GCC's, with the fault point of GCC's branch
+by_gcc() { # by_gcc COMMAND...: it makes a server of GCC's, with the site of GCC's branch
   rm -f server
   CSNAKE_STRICT=1 "$@"
   expect 0 "gcc ./server" ./server

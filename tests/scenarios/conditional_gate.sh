@@ -26,7 +26,7 @@ expect 3 "too slow for the guard's stress setting" csnake guard --run slower_mac
 { cat "$guard"; echo 'slowed_in: "2 of nobody"'; } >no_process.yml
 expect 3 "slowed_in has to name a process" csnake guard --run no_process.yml
 sed 's/^slowed: .*/slowed: "Deleted (src\/deleted.cc): for (;;)"/' "$guard" >gone.yml
-expect 3 "no fault point any more at Deleted" csnake guard --run gone.yml
+expect 3 "no site any more at Deleted" csnake guard --run gone.yml
 
 sed -i 's/attempt < 2)/attempt < 1)/' src/shop.cc && build
 expect 0 "is not back" csnake guard --run "$guard"

@@ -7,12 +7,12 @@
 # A folder for temporary files that is not there: compiles, with fault points.
 cp -r "$here/commands/." "$work/" && cd "$work"
 TMPDIR=/does/not/exist csnake-c++ main.cc sum.cc -o one 2>said || die "no TMPDIR: $(cat said)"
-[[ $(csnake sites list one | sed -n 's/ fault points.*//p') == 3 ]] || die "no TMPDIR: other fault points; $(cat said)"
+[[ $(csnake sites list one | sed -n 's/ sites.*//p') == 3 ]] || die "no TMPDIR: other sites; $(cat said)"
 
 # The same fault points by each way to the checkout.
 mkdir disk && ln -s disk home && cp ./*.cc ./*.h csnake.yml disk/
 for way in disk home; do (cd "$work/$way" && csnake-c++ "$work/$way/main.cc" "$work/$way/sum.cc" -o "$way" && csnake sites list "$way" >"$work/$way.sites"); done
-diff disk.sites home.sites || die "other fault points through the link"
+diff disk.sites home.sites || die "other sites through the link"
 
 # A test that needs a fixture, and one that starts what it wrote into its temporary folder.
 mkdir tests && cd tests

@@ -45,7 +45,7 @@ done < <(sed -n 's/^  \(csnake .*\)/\1/p' said)
 # All tests of a program as one entry of CTest are still as many tests.
 cases=$(build-csnake/relay_test --gtest_list_tests | grep -c '^  ')
 expect 0 "tests: $((2 * cases)) tests" csnake doctor
-expect 0 "fault points" csnake sites list
+expect 0 "sites" csnake sites list
 mv csnake.yml first.yml
 csnake init --from-ctest build-csnake >said
 grep -q 'adapter: gtest, binary: build-csnake/relay_test' csnake.yml || die "the test program is not seen: $(cat csnake.yml)"

@@ -6,7 +6,7 @@ shopt -s nullglob
 cd "$here/../golden/cases"
 export CSNAKE_CONFIG=$work/csnake.yml CSNAKE_STRICT=1
 printf 'version: 1\nproject: {root: "%s", include: ["**"]}\n' "$PWD" >"$CSNAKE_CONFIG"
-dump() { # dump OBJECT: instructions, fault points, lines
+dump() { # dump OBJECT: instructions, sites, lines
   llvm-objdump-22 -d --no-show-raw-insn "$1" | tail -n +3
   llvm-objdump-22 -s -j csnake_info -j csnake_sites "$1" | tail -n +3
   llvm-dwarfdump-22 --debug-line "$1" | awk '/^0x/ { print $1, $2, $3 }'

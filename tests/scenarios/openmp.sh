@@ -1,5 +1,5 @@
 #!/bin/bash
-# Loops in OpenMP constructs are fault points, or a note says why not. The second look at a source leaves no file.
+# Loops in OpenMP constructs are sites, or a note says why not. The second look at a source leaves no file.
 # shellcheck source=tests/scenarios/lib.sh
 . "$(dirname "$0")/lib.sh"
 cd "$work" || exit
@@ -19,8 +19,8 @@ int main(int count, char** words) {
 }
 CODE
 export CSNAKE_STRICT=1 OMP_NUM_THREADS=2
-expect 0 "the loop at rows.c:10 is no fault point" csnake-cc -fopenmp -c rows.c -o clang.o
-expect 0 "the loop at rows.c:10 is no fault point" csnake-cc gcc -fopenmp -Wall --coverage -c rows.c
+expect 0 "the loop at rows.c:10 is no site" csnake-cc -fopenmp -c rows.c -o clang.o
+expect 0 "the loop at rows.c:10 is no site" csnake-cc gcc -fopenmp -Wall --coverage -c rows.c
 [[ $(echo ./*.gcno) == ./rows.gcno && -s rows.gcno ]] || die "the notes for gcov are $(ls -l ./*.gcno)"
 csnake-cc gcc -fopenmp --coverage rows.o -o rows
 ./rows

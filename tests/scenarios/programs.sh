@@ -42,10 +42,10 @@ clang++-22 src/server.cc -o server
 expect 5 "server has no instrumented site; build it with csnake-c++" csnake doctor
 expect 5 "list the servers under \`programs\`" csnake doctor
 csnake-c++ -O1 src/server.cc -o server
-expect 0 "2 fault points" csnake sites list
+expect 0 "2 sites" csnake sites list
 expect 0 "all is well" csnake doctor --no-try
 csnake doctor --no-try >said
-[[ $(grep -c "^ok   server: 2 fault points in 1 units" said) == 1 && $(grep -c server: said) == 1 ]] || die "not one line for the server: $(<said)"
+[[ $(grep -c "^ok   server: 2 sites in 1 units" said) == 1 && $(grep -c server: said) == 1 ]] || die "not one line for the server: $(<said)"
 grep -q "^ok   soak steady: ./load.sh" said || die "$(<said)"
 grep -q "^ok   tests: 4 tests" said || die "$(<said)"
 expect 0 "4 tests take part" csnake profile
@@ -58,7 +58,7 @@ chmod -x load.sh
 expect 2 "chmod +x" csnake doctor
 sed -i '/^tests:/,/twice/d' csnake.yml && chmod +x load.sh
 sed -i '/^programs:/d; s/name: steady,/& warmup: 100ms,/; s/, events: .*}]}/}/' csnake.yml # The try sees the server that the script starts.
-expect 0 "soak steady: it runs, and reached 2 of 2 fault points" csnake doctor
+expect 0 "soak steady: it runs, and reached 2 of 2 sites" csnake doctor
 expect 5 "list the servers under \`programs\`" csnake doctor --no-try
 sed -i 's/^soaks:/programs: [server]\n&/' csnake.yml
 expect 0 "all is well: csnake soak" csnake doctor --no-try

@@ -1,5 +1,5 @@
 #!/bin/bash
-# doctor names the comparisons with a clock that are no fault points, but none for which a hooked error stands.
+# doctor names the comparisons with a clock that are no sites, but none for which a hooked error stands.
 # shellcheck source=tests/scenarios/lib.sh
 . "$(dirname "$0")/lib.sh"
 cd "$work" || exit
@@ -24,7 +24,7 @@ for n in 1 2 3 4 5 6; do
   echo "time_t earlier$n(time_t at, time_t end) { if (at > end) at = end; return at; }" >>server.c
 done
 csnake-cc server.c -o server
-expect 0 "6 comparisons with a clock or a limit are no fault points; \`csnake sites list --unhooked-limits\`" csnake doctor
+expect 0 "6 comparisons with a clock or a limit are no sites; \`csnake sites list --unhooked-limits\`" csnake doctor
 expect 0 "server.c:7  \`at > end\`  looks at time, but only takes the smaller or larger one" csnake doctor
 [[ $(csnake doctor | grep -c "server.c:") == 5 ]] || die "doctor does not show five of them"
 expect 0 "server.c:12:" csnake sites list --unhooked-limits

@@ -73,7 +73,7 @@ line=$(csnake doctor | grep -o 'faults: {.*')
 expect 0 "\`GetCurrentTimestamp() >= peer->deadline\`  because it looks at time" csnake sites list --why
 expect 0 "all is well" csnake doctor
 
-# The comparison is outside, too. Naming the clock does not make it a fault point, so the warning about it stays.
+# The comparison is outside, too. Naming the clock does not make it a site, so the warning about it stays.
 cp base.yml csnake.yml
 cat >src/server.c <<'CODE'
 #include "../lib/os.h"

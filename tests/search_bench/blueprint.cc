@@ -87,7 +87,7 @@ model::Catalogue CatalogueOf(const Blueprint& blueprint, const config::Soak& soa
   model::Catalogue catalogue;
   for (const config::Server& server : soak.servers) {
     model::AddServer(server.name, "server", catalogue);
-    if (!server.group.empty()) model::AddPeer(server.name, soak.servers.front().name, catalogue);
+    if (!server.group.empty()) model::AddEqualNode(server.name, soak.servers.front().name, catalogue);
   }
   if (blueprint.members > 1) {
     model::AddServer(model::kAllServers, "", catalogue);

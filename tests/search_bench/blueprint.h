@@ -1,4 +1,4 @@
-// tests/search_bench/blueprint.h — a system that is drawn from a seed, with its csnake.yml and its fault points.
+// tests/search_bench/blueprint.h — a system that is drawn from a seed, with its csnake.yml and its sites.
 #pragma once
 
 #include <array>
@@ -34,7 +34,7 @@ using Loops = std::bitset<kLoops.size()>;
 enum Sight : uint8_t { kHooks, kNoHooks, kOpaque };
 inline constexpr std::array kSightNames = {"hooks", "no hooks", "opaque"};
 
-// The fault points of a part. Each of the first three loops calls the next, and all parts share the third.
+// The sites of a part. Each of the first three loops calls the next, and all parts share the third.
 enum Point : uint8_t {
   kDispatch,
   kWork,

@@ -176,7 +176,7 @@ std::vector<store::LiveSlot> Instance::Slots() const {
 // A victim that is cut off, or whose disk stands still, is as silent as a paused one.
 Result<void> Instance::Begin(const config::SoakEvent& event) {
   const disturb::Trigger& kind = config::KindOf(event);
-  struck_ = kind.HasVictims() ? config::MembersOf(soak_, event.victims) : std::vector<std::string>();
+  struck_ = kind.HasVictims() ? config::NodesOf(soak_, event.victims) : std::vector<std::string>();
   if (kind.takes == disturb::Takes::kLevel) service_.spike = event.level;
   for (size_t member = 0; member < blueprint_.members; ++member) {
     if (std::ranges::count(struck_, soak_.servers[member].name) == 0) continue;

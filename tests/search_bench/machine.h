@@ -11,7 +11,7 @@ namespace csnake::search_bench {
 
 inline constexpr size_t kActivities = std::to_underlying(model::Activity::kTransfer) + 1;
 
-// A fault point or an activity.
+// A site or an activity.
 struct Meter {
   std::array<double, 2> counts = {};  // By outcome.
   double time_s = 0;

@@ -17,7 +17,7 @@
 
 namespace csnake::setup {
 
-// The link to the programs with fault points, beside bazel-bin.
+// The link to the programs with sites, beside bazel-bin.
 inline constexpr std::string_view kBazelPrograms = "bazel-csnake-bin";
 
 // Whether it calls Bazel with a command that takes the options of a build.

@@ -39,7 +39,7 @@ std::vector<std::string> WaysIn(const BuildFacts& build) {
       "CMake, Meson and configure keep their first compiler: configure a new build folder with `csnake build -- CMD`."};
   if (tool == "cmake" || tool == "meson" || tool == "ninja")
     ways.emplace_back(
-        "If the project names its compiler by a path, docs/building.md shows how to put the wrapper in front.");
+        "If the project names its compiler by a path, docs/code.md shows how to put the wrapper in front.");
   else
     ways.push_back(fmt::format("If a makefile names its compiler by a path, run: csnake build -- {} CC={} CXX={}",
                                make ? runner::ShellWords(build.command) : "make",
@@ -48,7 +48,7 @@ std::vector<std::string> WaysIn(const BuildFacts& build) {
   return ways;
 }
 
-std::string WithoutFaultPoints(std::map<BuildStep, Paths>& steps, const BuildFacts& build) {
+std::string WithoutSites(std::map<BuildStep, Paths>& steps, const BuildFacts& build) {
   const Paths& bare = steps[BuildStep::kBareSource];
   const Paths& others = steps[BuildStep::kOtherSource];
   const Paths& links = steps[BuildStep::kBareLink];
@@ -59,12 +59,12 @@ std::string WithoutFaultPoints(std::map<BuildStep, Paths>& steps, const BuildFac
                     Some(others), fmt::join(build.include, ", ")));
   if (!bare.empty())
     causes.push_back("Nothing was hooked in " + Some(bare) +
-                     ": nothing in there can fail, or the options leave it to the compiler (docs/building.md).");
+                     ": nothing in there can fail, or the options leave it to the compiler (docs/code.md).");
   if (causes.empty())
     causes.push_back("The wrappers linked " + Some(links) +
                      " from objects that they did not compile. Clean the build, and see that it compiles with CC and "
                      "CXX.");
-  return Note("this build made no fault points.", causes);
+  return Note("this build made no sites.", causes);
 }
 
 }  // namespace
@@ -81,12 +81,11 @@ std::string BuildVerdict(std::string_view journal, const BuildFacts& build) {
         "no wrapper has linked anything. If the linker misses csnake_ symbols, make the build link with CC or CXX.");
   }
   if (has(BuildStep::kHookedSource, BuildStep::kHookedLink)) return "";
-  if (linked || has(BuildStep::kBareSource, BuildStep::kOtherSource)) return WithoutFaultPoints(steps, build);
+  if (linked || has(BuildStep::kBareSource, BuildStep::kOtherSource)) return WithoutSites(steps, build);
   if (has(BuildStep::kProbe))
     return Note("the build has tried the compiler wrappers, and has compiled nothing with them yet.");
-  return Note(steps.empty()
-                  ? "the compiler wrappers were never called, so this command made no fault points."
-                  : "the compiler wrappers were never called to compile, so this command made no fault points.",
+  return Note(steps.empty() ? "the compiler wrappers were never called, so this command made no sites."
+                            : "the compiler wrappers were never called to compile, so this command made no sites.",
               WaysIn(build));
 }
 

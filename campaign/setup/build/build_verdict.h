@@ -1,4 +1,4 @@
-// campaign/setup/build/build_verdict.h — what `csnake build` says when a build has left no fault points.
+// campaign/setup/build/build_verdict.h — what `csnake build` says when a build has left no sites.
 //
 //   journal of the wrappers (model/code/build_journal.h) + the command => BuildVerdict() => cause and remedy
 //
@@ -18,7 +18,7 @@ struct BuildFacts {
   std::vector<std::string> include;  // project.include
 };
 
-// Whole lines for stderr. Empty when the build made fault points, or failed for a reason that it has told itself.
+// Whole lines for stderr. Empty when the build made sites, or failed for a reason that it has told itself.
 std::string BuildVerdict(std::string_view journal, const BuildFacts& build);
 
 }  // namespace csnake::setup

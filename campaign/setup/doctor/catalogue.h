@@ -21,8 +21,8 @@ struct HookedCode {
 // Errors: those of store::ReadModules; kNothingToTest when no program has hooks.
 model::Result<HookedCode> ReadHookedCode(const config::Config& config, const std::vector<std::string>& binaries);
 
-// Whether the site compares with a clock or a limit and is no fault point. The instrumenter gives no role to a
-// comparison for which another fault point stands.
+// Whether the site compares with a clock or a limit and is no site. The instrumenter gives no role to a
+// comparison for which another site stands.
 bool IsUnhookedLimit(const model::Site& site);
 
 // Time-outs and limits with a setting come first, because a missing one is the likeliest reason for a missing finding.

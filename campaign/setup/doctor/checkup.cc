@@ -73,7 +73,7 @@ std::string DoubtAbout(const Shortfall& shortfall, double mean, const Stall& sta
   return "";
 }
 
-bool IsFaultPoint(const model::Site& site) { return site.excluded.empty() && site.kind != model::Kind::kBranch; }
+bool IsFaultSite(const model::Site& site) { return site.excluded.empty() && site.kind != model::Kind::kBranch; }
 
 }  // namespace
 
@@ -124,7 +124,7 @@ Reach ReachOf(const model::Catalogue& catalogue, const Checkup& checkup) {
   std::map<std::string, UnreachedPart> files;
   std::map<std::string, std::map<std::string, size_t>> functions;
   for (const auto& [id, site] : catalogue.sites) {
-    if (!IsFaultPoint(site)) continue;
+    if (!IsFaultSite(site)) continue;
     UnreachedPart& part = files.try_emplace(site.file, UnreachedPart{site.file}).first->second;
     ++reach.points;
     ++part.points;

@@ -82,7 +82,7 @@ LoadVerdict JudgeStall(std::span<const HealthValue> usual, const Stall& stall);
 // One stall that shows open-loop load decides, since closed-loop load cannot look like that.
 LoadVerdict JudgeLoad(const Checkup& checkup);
 
-// A source file with fault points that the load does not reach.
+// A source file with sites that the load does not reach.
 struct UnreachedPart {
   struct Function {
     std::string name;

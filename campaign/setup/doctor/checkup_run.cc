@@ -52,7 +52,7 @@ using soak::WhyRealTime;
 using std::chrono::nanoseconds;
 
 // The watch after a stall lasts so many of its lengths, and that after an event so many of the event's.
-constexpr int64_t kWatchLengths = 2;
+constexpr int64_t kWindowLengths = 2;
 
 double Seconds(int64_t ns) { return static_cast<double>(ns) / kSecond; }
 
@@ -205,7 +205,7 @@ class Try {
       tried_.end = Tried::End::kStillStarting;
     return Fail(Code::kUnavailable, soak_.ReportsHealth()
                                         ? "it reported no health in time (--wait). " + watch_.system().WhyNoHealth()
-                                        : "it reached no fault point in time (--wait)");
+                                        : "it reached no site in time (--wait)");
   }
 
   Result<void> Rest() {
@@ -233,7 +233,7 @@ class Try {
       return Fail(Code::kUnavailable, "it reports a health of 0 without any trigger, so no trial could show an outage");
     if (!state().signal_failure.empty())
       return Fail(Code::kUnavailable, "it is not healthy without any trigger: " + state().signal_failure);
-    if (checkup_.reached.empty()) return Fail(Code::kUnavailable, "it reached no fault point");
+    if (checkup_.reached.empty()) return Fail(Code::kUnavailable, "it reached no site");
     return AddModules();
   }
 
@@ -259,7 +259,7 @@ class Try {
     for (std::string& note : soak::UnseenNotes(checkup_.obstacles)) Warn(std::move(note));
     if (!state().lost_program.empty())
       Warn(state().lost_program +
-           " has fault points, but nothing is seen of it: it runs for "
+           " has sites, but nothing is seen of it: it runs for "
            "another user, in a container, or with an emptied environment");
     if (state().load_restarts > 0)
       Warn(fmt::format("its load ended and was started again ({} times); let it run longer", state().load_restarts));
@@ -295,7 +295,7 @@ class Try {
   std::vector<Way> WaysToStall() const {
     if (soak_.servers.empty()) return LoopsToStall();
     Way way{soak_.servers.size() == 1 ? "a pause of the server" : "a pause of all servers"};
-    way.pause = {.name = "", .kind = "pause", .victims = config::MembersOf(soak_, {}), .of_server = true};
+    way.pause = {.name = "", .kind = "pause", .victims = config::NodesOf(soak_, {}), .of_server = true};
     return {way};
   }
 
@@ -340,7 +340,7 @@ class Try {
     const SoakState begin = state();
     SoakState end;
     if (auto good = StandStill(way, length_ns, end); !good) return std::unexpected(good.error());
-    if (auto good = watch_.For(kWatchLengths * length_ns + IntervalNs() / 2); !good)
+    if (auto good = watch_.For(kWindowLengths * length_ns + IntervalNs() / 2); !good)
       return std::unexpected(good.error());
     Stall stall{.what = way.what,
                 .length_ns = end.at_ns - begin.at_ns,
@@ -448,7 +448,7 @@ class Try {
       for (const std::string& server : state().starting_servers)
         Warn("server " + server + " was not ready again by then; does its `ready` also hold after a restart?");
     }
-    if (good) good = watch_.For((kind.HasLength() ? 1 : kWatchLengths) * length_ns);
+    if (good) good = watch_.For((kind.HasLength() ? 1 : kWindowLengths) * length_ns);
     if (!kind.HasLength()) finish();
     if (std::string failure = watch_.TakeEventFailure(); !failure.empty()) reach.problem = std::move(failure);
     if (kind.Restarts() && !CheckServers()) reach.problem = state().server_failure;
@@ -528,8 +528,8 @@ Result<Tried> TryOn(model::Clock clock, const config::Config& config, const conf
 }  // namespace
 
 int64_t LongestTryNs(const config::Soak& soak) {
-  const int64_t stall_ns = (3 + kWatchLengths) * kTryStallMaxNs,
-                event_ns = soak.timeouts.event_ns + kWatchLengths * kSecond;
+  const int64_t stall_ns = (3 + kWindowLengths) * kTryStallMaxNs,
+                event_ns = soak.timeouts.event_ns + kWindowLengths * kSecond;
   return kTryWarmupNs + kTryRestMaxNs + kTryStallsNs + stall_ns + kTryEventsNs + event_ns;
 }
 

@@ -1,4 +1,4 @@
-// What doctor says about comparisons with a clock or a limit that are no fault points: no finding can name them.
+// What doctor says about comparisons with a clock or a limit that are no sites: no finding can name them.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -44,8 +44,8 @@ std::optional<UnhookedLimits> FindUnhookedLimits(const model::Catalogue& catalog
   const auto of_handlers = std::ranges::count_if(
       sites, [](const model::Site* site) { return model::IsTimer(*site) || model::IsGivenError(*site); });
   sites.resize(std::min(count, kShown));
-  std::string text = count == 1 ? "1 comparison with a clock or a limit is no fault point"
-                                : fmt::format("{} comparisons with a clock or a limit are no fault points", count);
+  std::string text = count == 1 ? "1 comparison with a clock or a limit is no site"
+                                : fmt::format("{} comparisons with a clock or a limit are no sites", count);
   if (of_handlers > 0) text += fmt::format(", counting {} timers and errors that a handler is given", of_handlers);
   text += fmt::format("; `{}` lists all", kListUnhookedLimits);
   for (const model::Site* site : sites)

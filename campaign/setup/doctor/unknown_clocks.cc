@@ -106,7 +106,7 @@ Names HelpersOf(const model::Across& across, const Bodies& bodies) {
   return helpers;
 }
 
-// The sites that would check a time with `assumed`, and do not today. Fault points come first.
+// The sites that would check a time with `assumed`, and do not today. Sites come first.
 std::vector<model::Site> NewlyTimed(const model::Catalogue& today, const model::Across& assumed) {
   model::Catalogue then = today;
   model::Decide(assumed, then);

@@ -3,7 +3,7 @@
 //   flows of model::Across => functions without a body that are named like a clock => the comparisons that they reach
 //
 // The wrappers never see the body of such a function, so only its name tells that it is a clock. Therefore doctor asks
-// the user, and no fault point rests on the guess.
+// the user, and no site rests on the guess.
 #pragma once
 
 #include <nlohmann/json.hpp>

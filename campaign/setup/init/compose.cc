@@ -79,7 +79,7 @@ std::string Compose(const Scan& scan) {
       "version: 1\n"
       "project:\n";
   text += fmt::format("  name: {}\n", Word(scan.name));
-  text += fmt::format("  include: {}  # your own code, which gets fault points\n", List(scan.include));
+  text += fmt::format("  include: {}  # your own code, which gets sites\n", List(scan.include));
   if (!scan.exclude.empty())
     text += fmt::format("  exclude: {}  # code of others, which gets none\n", List(scan.exclude));
   text +=

@@ -314,7 +314,7 @@ void ScanOthers(const fs::path& root, Scan& scan) {
                           .match = "^Test\\w+",
                           .list = {"go", "test", "./...", "-list", "."}});
     return scan.notes.push_back(
-        "Fault points are in C and C++ alone: what cgo builds, and the programs that these tests start.");
+        "Sites are in C and C++ alone: what cgo builds, and the programs that these tests start.");
   }
   const bool pytest = Exists(root / "pytest.ini") || Exists(root / "conftest.py") ||
                       Exists(root / "tests/conftest.py") ||

@@ -462,7 +462,7 @@ components:
         clock: {$ref: "#/components/schemas/Clock"}  # Of the fresh systems with the trigger.
     SustainingLoop:
       type: object
-      description: What sustains an outage, as far as it was measured (docs/formats.md#outages). All text is plain.
+      description: What sustains an outage, as far as it was measured (docs/formats.md#findings). All text is plain.
       required: [nodes, arrows, stress]
       properties:
         nodes:
@@ -759,7 +759,7 @@ components:
             type: object
             required: [reason, count, examples]
             properties: {reason: {type: string}, count: {type: integer}, examples: {type: array, items: {$ref: "#/components/schemas/Fault"}, description: At most 20}}
-        units: {type: array, description: Files without fault points, items: {type: object, required: [file, reason], properties: {file: {type: string}, reason: {type: string}}}}
+        units: {type: array, description: Files without sites, items: {type: object, required: [file, reason], properties: {file: {type: string}, reason: {type: string}}}}
     Live:
       type: object
       required: [running, version]

@@ -21,5 +21,5 @@ done
 made_by "${CC:-}" "$(find out -name 'unity_0_cxx*.o')"
 touch include/shop/ledger.h
 expect 0 unity_0_cxx csnake build -- cmake --build out
-[[ $(points out/ledger_test) != *test/* ]] || die "a test has got fault points from the unit that it shares"
+[[ $(points out/ledger_test) != *test/* ]] || die "a test has got sites from the unit that it shares"
 injects

@@ -15,7 +15,7 @@ compiles() { # compiles ARGUMENT...: to out/unit.o, without a word
 printf '/* generated\n by a tool */\n#include<../src/wire.c>\n' >"$work/inner.c"
 printf '#  include "inner.c"\nint other;\n' >"$work/outer.c"
 compiles -I out "$work/outer.c"
-hooked out/unit.o || die "a source in nested unity files has no fault points"
+hooked out/unit.o || die "a source in nested unity files has no sites"
 printf '#include "../src/wire.c"\n' >vendor/unit.c
 compiles vendor/unit.c
 hooked out/unit.o || die "an excluded list of sources has hidden them"
@@ -30,7 +30,7 @@ cp -rs "$PWD"/{src,include} "$work/sandbox"
 echo '#include <unistd.h>' >pch/system.h
 quietly csnake-cc -x c-header pch/system.h -o out/other.pch
 compiles -include-pch out/other.pch src/wire.c
-hooked out/unit.o || die "a precompiled header far from its text has cost the fault points"
+hooked out/unit.o || die "a precompiled header far from its text has cost the sites"
 
 # CMake precompiles an empty file, and the source has nothing but that for its declarations.
 touch out/empty.c && cp pch/system.h out/all.h && grep -v unistd src/wire.c >src/lean.c
@@ -38,7 +38,7 @@ for form in "clang-22 pch" "gcc gch"; do
   export CSNAKE_CC=${form% *}
   quietly csnake-cc -include out/all.h -x c-header out/empty.c -o "out/all.h.${form#* }"
   compiles -Werror -include out/all.h src/lean.c
-  hooked out/unit.o || die "$CSNAKE_CC: the precompiled header has cost the fault points"
+  hooked out/unit.o || die "$CSNAKE_CC: the precompiled header has cost the sites"
   rm out/all.h.*
 done
 unset CSNAKE_CC
@@ -52,4 +52,4 @@ printf '#include "../src/wire.c"\n_Static_assert(sizeof TEXT == 8, "changed");\n
   clang-22 @out/long -Iinclude -fsyntax-only test/long.c
   csnake-cc @out/long -Iinclude test/long.c -o out/program
 )
-[[ $(points out/program) == *" src/wire.c:"* ]] || die "a long response file has cost the fault points"
+[[ $(points out/program) == *" src/wire.c:"* ]] || die "a long response file has cost the sites"

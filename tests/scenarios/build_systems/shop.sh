@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# For the scripts of this folder: the project shop/, which each build system must give the same fault points.
+# For the scripts of this folder: the project shop/, which each build system must give the same sites.
 # shellcheck source=tests/scenarios/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
@@ -15,7 +15,7 @@ shop() { # shop FILE...: enters a copy with the sources, and with these files fo
 
 quietly() { "$@" >"$work/log" 2>&1 || die "$* ended with $?: $(tail -n 40 "$work/log")"; }
 
-build() { # build COMMAND...: it makes fault points, and CSnake has nothing to say
+build() { # build COMMAND...: it makes sites, and CSnake has nothing to say
   quietly csnake build -- "$@"
   ! grep "csnake: " "$work/log" || die "CSnake has a note on: $*"
 }
@@ -35,10 +35,10 @@ has_all_points() { # has_all_points PROGRAM: ids, kinds and places are those of 
     points "$work/till" >"$work/expected"
     local file
     for file in include/shop/ledger.h src/ledger.cc src/till.cc src/wire.c; do
-      grep -q " $file:" "$work/expected" || die "$file has no fault point: $(<"$work/expected")"
+      grep -q " $file:" "$work/expected" || die "$file has no site: $(<"$work/expected")"
     done
   fi
-  diff "$work/expected" <(points "$1") || die "$1 has other fault points"
+  diff "$work/expected" <(points "$1") || die "$1 has other sites"
 }
 
 made_by() { # made_by COMPILER FILE: gcc or clang, which is the default, has made this object

@@ -1,5 +1,5 @@
 #!/bin/bash
-# A build that makes no fault points says so, with the cause; and csnake build ends as its command does.
+# A build that makes no sites says so, with the cause; and csnake build ends as its command does.
 # shellcheck source=tests/scenarios/build_systems/shop.sh
 . "$(dirname "$0")/shop.sh"
 shop pch
@@ -30,7 +30,7 @@ expect 0 "Nothing was hooked in src/wire.c" csnake build -- make CFLAGS="-Iinclu
 # A compiler that the build or the environment names is kept, and gets the hooks.
 keeps_gcc() {
   made_by gcc src/wire.o
-  [[ $(points program) == *" src/wire.c:"* ]] || die "GCC has made no fault points"
+  [[ $(points program) == *" src/wire.c:"* ]] || die "GCC has made no sites"
 }
 clean && build make CC=gcc && keeps_gcc
 clean && CC="gcc -std=gnu99" build make && keeps_gcc
@@ -42,7 +42,7 @@ sed -i 's/src/source/' csnake.yml
 clean
 expect 0 "csnake.yml leaves out src/wire.c and 1 more. Check project.include (source/**)" csnake build -- make
 rm program
-expect 0 "program has no fault points" make CC=csnake-cc
+expect 0 "program has no sites" make CC=csnake-cc
 cp test/main.c conftest.c
 [[ -z $(csnake-cc conftest.c -o conftest 2>&1) ]] || die "a check of configure gets a note"
 

@@ -3,7 +3,7 @@
 With all knobs at 0 it has no cycle. With one at 4, a late acknowledgement multiplies the work that made it late.
 """
 
-# So many fault points that the gate narrows a change instead of making all experiments again.
+# So many sites that the gate narrows a change instead of making all experiments again.
 CHECKS = "".join(f"int Check{n}(int size) {{ if (size > {1000 + n}) return -1; return 0; }}\n" for n in range(110))
 CALLS = "".join(f"  if (Check{n}(size) < 0) return 1;\n" for n in range(110))
 
@@ -179,11 +179,11 @@ int main(int argc, char** argv) {
 
 # Kind of change => file, old text, new text with N for the knob's value.
 EDITS = {
-    "a function with fault points": ("src/mail.c", "letters += 0 +", "letters += N + 0 +"),
+    "a function with sites": ("src/mail.c", "letters += 0 +", "letters += N + 0 +"),
     "an error handler that only faults reach": ("src/mail.c", "copies += 0;", "copies += N + 0;"),
     "what a function returns to its caller": ("src/mail.c", "return 0 * disks", "return N + 0 * disks"),
     "a variable that another function reads": ("src/mail.c", "tuned = 0;", "tuned = N + 0;"),
-    "a function whose fault points are not reached": ("src/mail.c", "return 0 * verbose", "return N + 0 * verbose"),
+    "a function whose sites are not reached": ("src/mail.c", "return 0 * verbose", "return N + 0 * verbose"),
     "the argument of a setter": ("src/mail.c", "SetHanded(0)", "SetHanded(N + 0)"),
     "a helper": ("src/knobs.c", "Helper(void) { return 0;", "Helper(void) { return N + 0;"),
     "a constructor function": ("src/knobs.c", "at_start = 0;", "at_start = N + 0;"),

@@ -9,7 +9,7 @@ from typing import Any
 
 HERE = Path(__file__).resolve().parent
 BIN = Path(os.environ["CSNAKE_BIN"])
-# It has a fault point. `tool CODE TEXT` prints and ends so; a code above 1000 is a signal.
+# It has a site. `tool CODE TEXT` prints and ends so; a code above 1000 is a signal.
 TOOL = r"""
 #include <signal.h>
 #include <stdio.h>

@@ -1,8 +1,8 @@
-// A system that exists only as numbers: its fault points, which test reaches which, and what each experiment causes.
+// A system that exists only as numbers: its sites, which test reaches which, and what each experiment causes.
 //
 // The proportions follow the campaigns of the targets, and the skew follows what is known of large programs:
-//   - There are 10 edges for each fault point, 200 for each test, and 1.2 experiments for each fault point.
-//   - One fault point in 50 is shared code, which tests reach by Zipf's law: some are in every test. The others are
+//   - There are 10 edges for each site, 200 for each test, and 1.2 experiments for each site.
+//   - One site in 50 is shared code, which tests reach by Zipf's law: some are in every test. The others are
 //     reached by the tests of their part of the system.
 //   - The experiments of a test and the effects of an experiment have Pareto distributions. Two in five have no effect.
 //   - Faults spread in one direction, but one effect in 50 goes back. That makes cycles which nobody planted.

@@ -297,7 +297,7 @@ TEST_F(TestCampaignTest, AProgramThatDoesNotFollowItsRunIsNamed) {
   const auto summary = Run();
   ASSERT_TRUE(summary) << summary.error().message;
   EXPECT_GT(summary->runs.losses.at("not_followed"), 0U);
-  EXPECT_NE(sink_.messages.find("/fake has fault points, but does not follow Suite.Deaf"), std::string::npos)
+  EXPECT_NE(sink_.messages.find("/fake has sites, but does not follow Suite.Deaf"), std::string::npos)
       << sink_.messages;
 }
 

@@ -85,8 +85,8 @@ TEST_F(EventsTest, VictimsBecomeMembers) {
                                             {{"majority"}, {"a", "b"}},
                                             {{"majority", "leader", "all"}, {"c", "a"}},
                                             {{"c", "leader", "load"}, {"c", "the load"}}})
-    EXPECT_EQ(MembersOf(soak, words, {{"leader", {"c"}}}), members);
-  EXPECT_EQ(MembersOf(SoakOf("", "{name: all, run: db}, {name: b, run: db}"), Words{"all"}), Words{"all"});
+    EXPECT_EQ(NodesOf(soak, words, {{"leader", {"c"}}}), members);
+  EXPECT_EQ(NodesOf(SoakOf("", "{name: all, run: db}, {name: b, run: db}"), Words{"all"}), Words{"all"});
 }
 
 TEST_F(EventsTest, EachFaultIsPlacedByTheFaultBeforeIt) {

@@ -35,7 +35,7 @@ model::Catalogue MakeCatalogue() {
   catalogue.sites[kThrow].guard = 0;
   catalogue.sites[kLeftOut].text = "for (;;) {}";
   catalogue.sites[kLeftOut].excluded = "its bound is a constant";
-  catalogue.units["src/empty.cc"] = "holds no fault point";
+  catalogue.units["src/empty.cc"] = "holds no site";
   return catalogue;
 }
 

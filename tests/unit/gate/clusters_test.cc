@@ -118,7 +118,7 @@ TEST(Collapse, IsToldWithItsChance) {
   Confirmation outage = Collapse("restart");
   outage.with_of = 8;
   const model::Findings findings = FindingsWith({outage});
-  ExpectInEveryReport({}, "in 3 of 8 instances, goodput stays at 0", findings);
+  ExpectInEveryReport({}, "in 3 of 8 instances, health stays at 0", findings);
   ExpectInEveryReport({}, "No extra work was seen", findings);
   const model::Catalogue code = Code();
   const report::Subject subject{.catalogue = code, .findings = findings};

@@ -5,7 +5,7 @@
 namespace csnake::impact {
 namespace {
 
-// A program whose function Serve has a fault point, and uses a constant of a header.
+// A program whose function Serve has a site, and uses a constant of a header.
 struct Program {
   std::map<std::string, std::string> texts = {{"src/limits.h", "const int kTries = 1;\n"},
                                               {"src/serve.cc", "void Serve() {\n  Try(kTries);\n}\n"},

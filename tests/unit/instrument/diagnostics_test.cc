@@ -30,9 +30,9 @@ TEST(Diagnostics, GccNamesTheInstanceInFrontOfItsErrors) {
   const auto errors = ParseErrors(
       "b.h: In instantiation of 'int F(T) [with T = S]':\n"
       "a.cc:20:3:   required from here\n"
-      "b.h:7:12: error: 'struct S' has no member named 'x'\n"
+      "b.h:7:12: error: 'struct S' has no node named 'x'\n"
       "a.cc:40:3:   required from here\n"
-      "b.h:7:12: error: 'struct T' has no member named 'x'\n");
+      "b.h:7:12: error: 'struct T' has no node named 'x'\n");
   ASSERT_EQ(errors.size(), 2U);
   for (const auto& error : errors) ASSERT_EQ(error.places.size(), 2U);
   EXPECT_EQ(errors[0].places[0].line, 7);

@@ -24,7 +24,7 @@ using support::Actor;
 using support::Relayed;
 
 constexpr int64_t kMs = 1'000'000, kHour = 3'600'000 * kMs;
-const std::string kLoad(model::kLoadMember);
+const std::string kLoad(model::kLoadNode);
 
 std::string Program(const std::string& name) { return fs::path(SupervisorPath()).replace_filename(name); }
 
@@ -429,7 +429,7 @@ TEST_F(Pair, HooksAndTheActivityLibraryKeepCounting) {
 
 TEST_F(Pair, AnUnknownMemberAHiddenOneAndItsOwnEndAreFailures) {
   links_.Cut("a", "z", true);
-  EXPECT_EQ(links_.Failure(), "the relay has no member \"z\"");
+  EXPECT_EQ(links_.Failure(), "the relay has no node \"z\"");
   b_("import ctypes; ctypes.CDLL(None).prctl(4, 0); socket().close()");  // PR_SET_DUMPABLE
   if (geteuid() != 0) EXPECT_TRUE(links_.Failure().contains("missed calls of b, because the kernel hides"));
   kill(RelayOf(system_), SIGKILL);

@@ -27,7 +27,7 @@ model::Catalogue Code() {
   return catalogue;
 }
 
-model::MarginSummary Summary() {
+model::HeadroomSummary Summary() {
   const model::SoakSetup setup{"shop", {}};
   const model::Trigger pause{.event = "pause", .length_ns = 6 * kSecond};
   return {.nearest = {{{Error(1), -1, 0.19, 32 * kSecond}, setup, pause}},
@@ -49,7 +49,7 @@ TEST(MarginsReport, TellsWhatFiredWhatIsNearestAndWhatWasNeverReached) {
 
 TEST(MarginsReport, TimeOutsDoNotHideTheFirstLimits) {
   model::Catalogue catalogue = Code();
-  model::MarginSummary summary;
+  model::HeadroomSummary summary;
   for (auto& [id, site] : catalogue.sites) {
     site.role.checks = id.value <= 7 ? model::Checks::kTime : model::Checks::kLimit;
     summary.nearest.push_back({{Error(id.value), 0, 0.5}, {"shop", {}}, {.event = "pause"}});

@@ -45,7 +45,7 @@ TEST_F(OutageTest, TheLineToRepairLeadsToTheExtraWork) {
                                  ": `now - node.last_heartbeat > options_.dead_after` is true in "
                                  "`NameNode::NodeMonitorLoop`");
   EXPECT_EQ(account().Paragraph(),
-            "After a stall of 300 ms in `NameNode::ApplyReport`, goodput stays at 60 (500 before). It does not happen "
+            "After a stall of 300 ms in `NameNode::ApplyReport`, health stays at 60 (500 before). It does not happen "
             "when this timeout cannot fire (0 of 3 instances stayed down). The timeout fires 48 times a second (none "
             "before) and is followed by calls of `NameNode::MarkDead`, then `NameNode::Replicate`. "
             "`NameNode::Replicate` at src/name_node.cc:240 has 5.0 times the work (2,500 iterations a second, 500 "
@@ -54,7 +54,7 @@ TEST_F(OutageTest, TheLineToRepairLeadsToTheExtraWork) {
 
 TEST_F(OutageTest, GoodputThatComesInBurstsDoesNotReadLikeARecovery) {
   outage().health = {.before = 500, .after = 499, .back = false};
-  EXPECT_TRUE(Has(account().Paragraph(), "goodput keeps collapsing and catching up, with a mean of 499 (500 before)"));
+  EXPECT_TRUE(Has(account().Paragraph(), "health keeps collapsing and catching up, with a mean of 499 (500 before)"));
 }
 
 TEST_F(OutageTest, TheTitleOfATimedWaitLeadsWithItsCaller) {
@@ -71,7 +71,7 @@ TEST(GuardLine, AControlWithErrorsDoesNotReadLikeACollapse) {
   control.note = "failures keep occurring";
   EXPECT_EQ(GuardLine(control), "without the trigger: stayed: failures keep occurring\n");
   control.health = {.before = 500, .after = 498, .back = true};
-  EXPECT_EQ(GuardLine(control), "without the trigger: stayed: failures keep occurring, but goodput is normal\n");
+  EXPECT_EQ(GuardLine(control), "without the trigger: stayed: failures keep occurring, but health is normal\n");
 }
 
 TEST_F(OutageTest, TheTerminalGetsFewLinesAndNoBystander) {
@@ -118,9 +118,9 @@ TEST_F(OutageTest, TheWordsOfABaselineOutlastMovedLinesAndOtherLengths) {
 
 TEST_F(OutageTest, FailuresAloneAreAnOutageToo) {
   outage().health = {.before = 500, .after = 498, .back = true};
-  EXPECT_TRUE(Has(account().symptom, "failures keep occurring, though goodput is 498 (500 before)."));
+  EXPECT_TRUE(Has(account().symptom, "failures keep occurring, though health is 498 (500 before)."));
   outage().health.reset();
-  EXPECT_TRUE(Has(account().symptom, "failures keep occurring; the soak reports no goodput."));
+  EXPECT_TRUE(Has(account().symptom, "failures keep occurring; the soak reports no health."));
 }
 
 TEST_F(OutageTest, WithoutAKnockOutThatPreventsItNoLineIsBlamed) {
@@ -134,7 +134,7 @@ TEST_F(OutageTest, WithoutAKnockOutThatPreventsItNoLineIsBlamed) {
 
 TEST_F(OutageTest, AnOutageOfAnEarlierReleaseIsToldFromItsCourse) {
   sample() = OutageOf(0);
-  for (const char* part : {"with goodput at 6", "`csnake soak` makes them", "the error at src/data_node.cc:72",
+  for (const char* part : {"with health at 6", "`csnake soak` makes them", "the error at src/data_node.cc:72",
                            "times a second (none before)", "`NameNode::ApplyReport` at src/name_node.cc:168 has more"})
     EXPECT_TRUE(Has(Told(), part));
 }

@@ -1,4 +1,4 @@
-// Knock-outs: a site does not take its outcome, or its timed wait is long, in every process.
+// Ablations: a site does not take its outcome, or its timed wait is long, in every process.
 #include <gtest/gtest.h>
 #include <sys/time.h>
 #include <sys/wait.h>

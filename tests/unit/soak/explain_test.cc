@@ -35,7 +35,7 @@ class Explained : public testing::Test {
     std::erase_if(trials_, [&](const Trial& one) { return one.role == role; });
   }
 
-  // Repeats the first trial of that role as a knock-out of `site`.
+  // Repeats the first trial of that role as an ablation of `site`.
   Trial& KnockOut(model::SiteId site, TrialRole like) {
     Trial trial = First(like);
     trial.role = TrialRole::kKnockOut;

@@ -54,7 +54,7 @@ class Trial {
   }
 
   Trial& Distance(const Course& least, double most, const Fault& fault = kFails) {
-    model::MarginSeries& series = record_.margins.emplace_back(fault);
+    model::HeadroomSeries& series = record_.margins.emplace_back(fault);
     series.is_wait = role_.checks == Checks::kWait;
     for (size_t look = 0; look < kLooks; ++look) {
       series.least.push_back(static_cast<float>(least(SecondsAt(look))));
@@ -195,7 +195,7 @@ TEST(Margins, NearerLimitsCrowdOutNoTimeOutAndNoLimit) {
 
 TEST(Margins, OfSizesTheNearestAreKept) {
   const std::vector<Margin> margins = Crowd(Checks::kSize).Margins();
-  ASSERT_EQ(margins.size(), kMarginsKept);
+  ASSERT_EQ(margins.size(), kHeadroomsKept);
   EXPECT_EQ(margins.front().fault.site.value, 1U);
 }
 
@@ -229,15 +229,15 @@ model::Trial With(int64_t seconds, std::vector<Margin> margins) {
           .margins = std::move(margins)};
 }
 
-TEST(MarginSummary, EachTimeOutIsToldByItsMostTellingTrialAsConfigured) {
+TEST(HeadroomSummary, EachTimeOutIsToldByItsMostTellingTrialAsConfigured) {
   const Margin near{Error(1), 0.01, 0.6, 10 * kSecond}, soon{Error(2), 0, 1, kSecond}, far{Error(3), 0.1, 0.1};
   std::vector trials = {With(6, {near, {Error(2), 0, 1, 3 * kSecond}, far, {Error(4), kUnmeasured, kUnmeasured}}),
                         With(2, {{Error(1), 0.01, 0.2, 11 * kSecond}, soon, {Error(5), 1, 1}}),
                         With(1, {{Error(2), 0, 0.5, kSecond / 2}}), With(9, {{Error(1), 0, 1, 9 * kSecond}})};
   trials.back().setup.condition.rate = 10;
-  const model::MarginSummary summary = SummariseMargins(Code(), trials, {});
+  const model::HeadroomSummary summary = SummariseHeadroom(Code(), trials, {});
   const auto seen = [&](const Margin& margin, size_t trial) {
-    return model::SeenMargin{margin, trials[trial].setup, trials[trial].trigger};
+    return model::SeenHeadroom{margin, trials[trial].setup, trials[trial].trigger};
   };
   EXPECT_THAT(summary.nearest, ElementsAre(seen(near, 0), seen(far, 0)));
   EXPECT_THAT(summary.fired, ElementsAre(seen(soon, 1)));
@@ -245,7 +245,7 @@ TEST(MarginSummary, EachTimeOutIsToldByItsMostTellingTrialAsConfigured) {
   EXPECT_FALSE(summary.unreached) << "no sweep tells what it reached";
 }
 
-TEST(MarginSummary, EveryListLeadsWithTimesAndSettingsHoweverNearTheOthersAre) {
+TEST(HeadroomSummary, EveryListLeadsWithTimesAndSettingsHoweverNearTheOthersAre) {
   const std::vector<const char*> texts = {"*cp >= 'a'", "bits >= 8", "queued > max_queued", "now > deadline"};
   model::Catalogue catalogue;
   std::vector<Margin> near, fired, unmeasured;
@@ -263,19 +263,19 @@ TEST(MarginSummary, EveryListLeadsWithTimesAndSettingsHoweverNearTheOthersAre) {
   }
   const std::vector<store::Sweep> sweeps = {{.setup = {"a", {}}, .reached = {{900}}}};
   const auto summary = [&](const std::vector<Margin>& margins) {
-    return SummariseMargins(catalogue, std::vector{With(6, margins)}, sweeps);
+    return SummariseHeadroom(catalogue, std::vector{With(6, margins)}, sweeps);
   };
-  const auto seen = [](const Margin& margin) { return testing::Field(&model::SeenMargin::margin, margin); };
+  const auto seen = [](const Margin& margin) { return testing::Field(&model::SeenHeadroom::margin, margin); };
   EXPECT_THAT(summary(near).nearest, ElementsAre(seen(near[3]), seen(near[2]), seen(near[1]), seen(near[0])));
   EXPECT_THAT(summary(fired).fired, ElementsAre(seen(fired[3]), seen(fired[2]), seen(fired[1]), seen(fired[0])));
   EXPECT_THAT(summary(unmeasured).unmeasured, ElementsAre(near[3].fault, near[2].fault, near[1].fault, near[0].fault));
   EXPECT_EQ(summary({}).unreached, (std::vector<model::SiteId>{{4}, {3}, {2}, {1}}));
 }
 
-TEST(MarginSummary, WhatNoSweepReachedIsListedByLine) {
+TEST(HeadroomSummary, WhatNoSweepReachedIsListedByLine) {
   const std::vector<store::Sweep> sweeps = {{.setup = {"a", {}}, .reached = {{1}, {2}}},
                                             {.setup = {"b", {}}, .reached = {{2}, {4}, {5}}}};
-  const model::MarginSummary summary = SummariseMargins(Code(), {}, sweeps);
+  const model::HeadroomSummary summary = SummariseHeadroom(Code(), {}, sweeps);
   EXPECT_EQ(summary.known, 6U);
   EXPECT_EQ(summary.unreached, (std::vector<model::SiteId>{{6}, {3}}));
 }

@@ -85,7 +85,7 @@ TEST_F(Recoveries, CodeIsSlowedAfterASearchedEventUntilARequiredOneRunsItToo) {
 }
 
 TEST_F(Recoveries, EqualMembersAreSlowedAtOnceThoughOnlyOneHadTheWork) {
-  model::AddPeer("b", "a", catalogue_);
+  model::AddEqualNode("b", "a", catalogue_);
   trials_.front().extra.pop_back();
   EXPECT_EQ(First().slowed, FaultOf(Activity::kRead, model::kAllServers));
 }

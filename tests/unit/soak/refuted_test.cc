@@ -49,7 +49,7 @@ TEST(Refuted, NoRecoveryStandsForAnotherTrigger) {
   EXPECT_EQ(OpenAfter(24, 20), 1U);
 }
 
-// The trials of an outage that no knock-out prevents, as if a fault of this kind had set it off.
+// The trials of an outage that no ablation prevents, as if a fault of this kind had set it off.
 std::vector<Trial> TrialsOfUnexplained(Kind kind, bool has_tipping_point) {
   std::vector<Trial> trials = Simulation({.attempts = 5, .can_be_held = false}).Search();
   const model::Trigger own = std::ranges::find(trials, TrialRole::kLongWatch, &Trial::role)->trigger;

@@ -468,7 +468,7 @@ TEST(KnockOuts, HalvingFindsTheNecessarySuspectWhereverItStands) {
       trials.push_back(TrialOf(missing.front(), outcome(missing.front()), errors));
     const model::Confirmation outage = Conclude(catalogue, trials).confirmed.at(0);
     ASSERT_THAT(outage.prevented_by, ElementsAre(model::Prevention{drawn[0], 0, 3, true})) << "seed " << seed;
-    EXPECT_LE(outage.knock_outs, seed % 3 == 0 ? 14 : kKnockOutsMax) << "seed " << seed;
+    EXPECT_LE(outage.knock_outs, seed % 3 == 0 ? 14 : kAblationsMax) << "seed " << seed;
   }
 }
 

@@ -58,7 +58,7 @@ TEST(Matrix, HasARowForEachLengthAndNoEmptyColumn) {
             "  pause 16 s   down in 1 of 1, unconfirmed  -\n"
             "  pause 96 s   DOWN in 2 of 2               -\n"
             "  backup       -                            FAILED for good in 1 of 1\n"
-            "  times: downtime (below half of the usual goodput) / recovery after the fault\n");
+            "  times: downtime (below half of the usual health) / recovery after the fault\n");
   EXPECT_THAT(matrix.rows.at(0).cells.at(0).value_or(report::Matrix::Cell()).trials,
               testing::ElementsAre(report::IdOf(trials[3])));
   EXPECT_THAT(report::MatrixText(matrix, true), HasSubstr("\033[31mDOWN in 2 of 2\033[0m"));
@@ -186,7 +186,7 @@ TEST(Survival, EachEventHasItsTimesFromItsBeginning) {
   for (Trial& trial : trials) trial.unavailable_ns = 11 * kSecond;
   trials.front().back_ns = 14 * kSecond;
   const model::Survival survival = Of(trials);
-  for (const char* part : {"a restart +14 s\n[ .]+unavailable for +11 s\n[ .]+member back in +14 s",
+  for (const char* part : {"a restart +14 s\n[ .]+unavailable for +11 s\n[ .]+node back in +14 s",
                            "a kill +12 s\n[ .]+unavailable for +11 s",
                            "event backup +recovery: 12 s; unavailable for 11 s\n", "measured in +simulated time\n"})
     EXPECT_THAT(Text(survival), ContainsRegex(part));

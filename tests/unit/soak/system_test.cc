@@ -1,4 +1,4 @@
-// From the totals of a running system to the looks of a record, while processes and fault points come.
+// From the totals of a running system to the looks of a record, while processes and sites come.
 #include "soak/run/system.h"
 
 #include <gtest/gtest.h>

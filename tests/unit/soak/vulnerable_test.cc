@@ -110,7 +110,7 @@ TEST(VulnerableState, ANoteOnSpareCapacityHidesNoOutageAtALowerCost) {
   EXPECT_EQ(near.unconfirmed.at(0).setup, lower.setup);
 }
 
-// At 93 % of its capacity the backlog of a stall outlasts the knock-out.
+// At 93 % of its capacity the backlog of a stall outlasts the ablation.
 TEST(VulnerableState, AKnockOutCountsWhenTheSystemWasStillCatchingUpAtItsEnd) {
   const model::SoakSetup setup{"shop", {}, {.slowed = kServe, .cost_ns = 9'100'000}};
   const auto with = [&](model::SiteId site) {
@@ -137,7 +137,7 @@ TEST(VulnerableState, AKnockOutThatLeavesHealthLostEndsWhenABacklogWouldBeGone) 
                               {{kSlowReport, Kind::kDetector, 1}}};
   const Trial trial = Judge(Simulation(kIdle).recorder().Record(plan).value());
   EXPECT_EQ(trial.outcome, model::Outcome::kStayed);
-  EXPECT_GT(trial.watched_ns, kStrainedWatchTriggers * plan.trigger.length_ns);
+  EXPECT_GT(trial.watched_ns, kStrainedWindowTriggers * plan.trigger.length_ns);
   EXPECT_LT(trial.watched_ns, DrainNs(plan.trigger.length_ns));
 }
 

@@ -5,7 +5,7 @@ import { capitalised, span } from './units';
 export type Part = string | { code: string; title?: string };
 export type Phrase = Part[];
 
-// As in docs/fault-points.md.
+// As in docs/code.md#sites.
 export const nouns: Record<Kind, string> = {
   delay: 'delay', throw: 'exception', error_return: 'error return', library_error: 'failed library call', negation: 'unusual answer', detector: 'threshold check',
 };
