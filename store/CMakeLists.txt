@@ -19,5 +19,5 @@ target_sources(csnake_store PRIVATE campaign/usual.cc campaign/internal/cache_fi
 target_sources(csnake_store PRIVATE committed/folder_lock.cc campaign/retries.cc campaign/sweeps.cc campaign/unexplained.cc)
 target_sources(csnake_store PRIVATE programs/libtool.cc spool/server_traces.cc)
 target_link_libraries(csnake_store PRIVATE PkgConfig::LIBELF fmt::fmt)
-csnake_batch(csnake_store 6 campaign/analysis_cache.cc)
+csnake_batch(csnake_store 6 spool/spool_reader.cc campaign/analysis_cache.cc)
 add_subdirectory(committed)

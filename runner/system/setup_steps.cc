@@ -43,8 +43,6 @@ Command SetupSteps::Helper(const SoakCommands::Words& words, const config::Serve
                                        commands_.soak().timeouts.setup_ns);
   SetVariable(command.environment,
               CSNAKE_ENV_PART "=the setup" + (server_ != nullptr ? " of server " + server_->name : ""));
-  // It may write times into the folder, which the server compares with its own clock.
-  if (as != nullptr) commands_.clocks().GiveTo(command);
   return command;
 }
 

@@ -31,7 +31,7 @@ SoakSignals::Watched::Watched(const config::Signal& of, const SoakCommands& comm
       health(AsHealth(of, commands.soak()), output,
              commands.OfHelper(HealthCommandOf(AsHealth(of, {})), nullptr, "signal." + of.name,
                                commands.soak().timeouts.health_command_ns),
-             1, &of) {}
+             &of) {}
 
 SoakSignals::SoakSignals(const SoakCommands& commands, const std::string& output) : commands_(commands) {
   for (const config::Signal& signal : commands.soak().signals) all_.emplace_back(signal, commands, output);
