@@ -165,7 +165,7 @@ class RunsCommand final : public Command {
 
   static std::string ToJson(const model::Catalogue& catalogue, const model::Trial& trial, const Logs& logs = {}) {
     nlohmann::ordered_json json = {{"soak", trial.setup.name},
-                                   {"settings", trial.setup.settings},
+                                   {"settings", report::SettingsJson(trial.setup)},
                                    {"outcome", model::ToName(trial.outcome)},
                                    {"trigger_ms", trial.trigger.length_ns / 1'000'000},
                                    {"recovery_ms", trial.recovery_ns / 1'000'000},

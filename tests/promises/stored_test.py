@@ -38,20 +38,20 @@ class Recorded(unittest.TestCase):
         self.assertIn(was, recorded.read_text())
         recorded.write_text(recorded.read_text().replace(was, now))
 
-    def assert_baseline_knows(self, *ids):
+    def assert_baseline_knows(self, *ids, status="known"):
         compared = json.loads(output(self.project, "diff", str(self.project / "csnake-baseline.json"), ".", "--json"))
         self.assertEqual({one["id"]: one["status"] for one in compared["findings"] + compared["damage"]},
-                         dict.fromkeys(ids, "known"))
+                         dict.fromkeys(ids, status))
 
-    def assert_schema_1_is_whole(self, name, *ids):
+    def assert_schema_1_is_whole(self, name, *ids, status="known"):
         """The campaign still has each entry and each cell of the file, and an update loses none."""
         baseline = self.project / "csnake-baseline.json"
         before = (HERE / f"stored/schema1/{name}.json").read_text()
         baseline.write_text(before)
-        self.assert_baseline_knows(*ids)
+        self.assert_baseline_knows(*ids, status=status)
         self.assertEqual(json.loads(output(self.project, "diff", str(baseline), ".", "--json"))["notes"], [])
         output(self.project, "baseline", "update")
-        self.assert_baseline_knows(*ids)
+        self.assert_baseline_knows(*ids, status=status)
         for key in "findings", "times", "failures":
             self.assertEqual(len(json.loads(baseline.read_text())[key]), len(json.loads(before)[key]), key)
 
@@ -118,10 +118,19 @@ class Servers(Recorded):
     def setUp(self):
         self.project = servers_project(Path(self.enterContext(tempfile.TemporaryDirectory())))
 
-    def test_the_finding_the_table_and_the_trials_are_the_same(self):
+    def assert_findings_table_and_trials_are_the_same(self):
         output(self.project, "clean")
         self.assert_as_recorded("csnake-findings.json", "cycles")
         self.assert_as_recorded("runs.json", "runs")
+
+    def test_the_finding_the_table_and_the_trials_are_the_same(self):
+        self.correct('"with":"1/1"', '"with":"2/2"')  # The trial that first showed the outage counts too.
+        runs = documents((self.project / "runs.json").read_text())
+        for trial in runs:  # Their health was back, so their failures are only a suspicion.
+            if trial.get("id") in ("5fa2cc90", "bbf89ba5"):
+                trial["outcome"] = "recovered"
+        (self.project / "runs.json").write_text("".join(json.dumps(run) + "\n" for run in runs))
+        self.assert_findings_table_and_trials_are_the_same()
 
     def test_the_baseline_knows_the_finding(self):
         self.assert_baseline_knows(CONDITIONAL)
@@ -131,36 +140,43 @@ class Servers(Recorded):
                            ("unasked", "d-5cce1a6fe9dc", "d-7bba14ab9ddf")):
             with self.subTest(name):
                 self.project = servers_project(Path(self.enterContext(tempfile.TemporaryDirectory())), name)
-                self.assert_schema_1_is_whole(name, *ids)
+                self.assert_schema_1_is_whole(name, *ids, status="not-checked" if name == "links" else "known")
 
     def test_an_outage_on_both_clocks_and_damage_are_the_same(self):
         self.project = servers_project(self.project, "clocks")
-        self.test_the_finding_the_table_and_the_trials_are_the_same()
+        self.correct('"with":"3/3"', '"with":"5/5"')  # Every trial and control counts.
+        self.correct('"without":"0/3"', '"without":"0/4"')
+        self.assert_findings_table_and_trials_are_the_same()
 
     def test_a_campaign_with_links_and_logs_is_the_same(self):
         self.project = servers_project(self.project, "links")
         self.correct("faster clocks", "long stalls")  # That release named a search which did not exist.
-        self.test_the_finding_the_table_and_the_trials_are_the_same()
-        self.assert_baseline_knows("c-82a2e09e9511")
+        # Two repeats do not pass today's sequential test. The outage needs further trials, and is not called fixed.
+        recorded = self.project / "csnake-findings.json"
+        recorded.write_text(json.dumps({**json.loads(recorded.read_text()), "clusters": []}))
+        self.assert_findings_table_and_trials_are_the_same()
+        self.assert_baseline_knows("c-82a2e09e9511", status="not-checked")
         self.assertIn("soak halved: the guard c-82a2e09e9511", output(self.project, "report", "--md=-"))
 
     def test_a_campaign_after_a_rebuild_is_the_same(self):
         self.project = servers_project(self.project, "rebuilt")
         self.correct(", or (extrapolated) 3.4 GB at 100 MB/s", "")  # No trial had checked a larger size.
-        self.test_the_finding_the_table_and_the_trials_are_the_same()
+        self.correct("spare a member", "spare a node")
+        self.assert_findings_table_and_trials_are_the_same()
 
     def test_a_cycle_that_closed_in_a_held_test_is_the_same(self):
         self.project = servers_project(self.project, "held")
         self.correct('"name":"own recovery","place":"","measured":"is applied once"',
                      '"name":"a recovery in a test","place":"","measured":"the test many starts it"')
-        self.test_the_finding_the_table_and_the_trials_are_the_same()
+        self.assert_findings_table_and_trials_are_the_same()
 
     def test_a_campaign_with_unasked_faults_and_times_is_the_same(self):
         self.project = servers_project(self.project, "unasked")
         for downtime in "6.0 s", "8.0 s", "3 min":  # That release said "ok" to a downtime as long as the fault.
             self.correct(f'"words":"ok","times":"{downtime}', f'"words":"no failover","times":"{downtime}')
         self.correct("4 of 4 events", "8 of 8 events")  # The required set has crashes and isolations.
-        self.test_the_finding_the_table_and_the_trials_are_the_same()
+        self.correct("spare a member", "spare a node")
+        self.assert_findings_table_and_trials_are_the_same()
         self.assert_baseline_knows("d-5cce1a6fe9dc", "d-7bba14ab9ddf")
         baseline = self.project / "csnake-baseline.json"
         before = json.loads(baseline.read_text())
