@@ -227,8 +227,10 @@ void Triage(std::string_view bytes) {
                                .name = "triage.yml",
                                .folder = Folder().Path(""),
                                .read = [&](const std::string&) -> model::Result<std::string> { return file; },
-                               .write = [&](const std::string&, std::string_view text) -> model::Result<void> {
-                                 file = text;
+                               .write = [&](std::span<const store::Change> changes) -> model::Result<void> {
+                                 const auto text = store::ChangeDecisions(file, changes, "triage.yml");
+                                 if (!text) return std::unexpected(text.error());
+                                 file = *text;
                                  return {};
                                },
                                .today = [] { return std::string("2027-01-31"); }});
@@ -242,7 +244,7 @@ void Triage(std::string_view bytes) {
   const std::string body = explorer::ToText({{"changes", {change}}});
   if (triage.Change(body).status != 200)
     return Require(file.empty(), "a change that is refused leaves the file as it is");
-  const auto read = gate::DecisionsFromText(file, "triage.yml");
+  const auto read = store::DecisionsFromText(file, "triage.yml");
   std::string reason = explorer::Value::parse(body)["changes"][0]["reason"];
   std::ranges::replace_if(reason, [](unsigned char c) { return c < ' '; }, ' ');  // A decision stands on one line.
   Require(read && read->size() == 1 && read->front().reason == reason, "a reason is not read as it was written");

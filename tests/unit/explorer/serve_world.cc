@@ -26,8 +26,8 @@ std::shared_ptr<explorer::TriageFile> TriageIn(const std::string& path, const st
       .name = "triage.yml",
       .folder = folder,
       .read = [](const std::string& file) -> model::Result<std::string> { return ReadFile(file); },
-      .write = [path](std::span<const gate::Change> changes) -> model::Result<void> {
-        const auto text = gate::ChangeDecisions(ReadFile(path), changes, "triage.yml");
+      .write = [path](std::span<const store::Change> changes) -> model::Result<void> {
+        const auto text = store::ChangeDecisions(ReadFile(path), changes, "triage.yml");
         if (!text) return std::unexpected(text.error());
         std::ofstream(path) << *text;
         return {};

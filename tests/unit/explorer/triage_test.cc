@@ -19,8 +19,8 @@ class TriageTest : public testing::Test {
                        .name = "triage.yml",
                        .folder = testing::TempDir(),
                        .read = [this](const std::string&) -> model::Result<std::string> { return text_; },
-                       .write = [this](std::span<const gate::Change> changes) -> model::Result<void> {
-                         const auto text = gate::ChangeDecisions(text_, changes, "triage.yml");
+                       .write = [this](std::span<const store::Change> changes) -> model::Result<void> {
+                         const auto text = store::ChangeDecisions(text_, changes, "triage.yml");
                          if (!text) return std::unexpected(text.error());
                          text_ = *text;
                          return {};

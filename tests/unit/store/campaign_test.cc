@@ -80,8 +80,7 @@ std::vector<RunKey> KeysOf(const Campaign& campaign, const std::string& workload
 }
 
 TEST_F(CampaignTest, EverythingComesBackAsItWasWritten) {
-  const Meta meta{"p", 42,     1'700'000'000,   7, {{"build/t", "abcd", 99}, {"build/soak", "ef", 98, true}},
-                  5,   "3f2a"};
+  const Meta meta{"p", 42, 1'700'000'000, 7, {{"build/t", "abcd", 99}, {"build/soak", "ef", 98, true}}, 5, "3f2a"};
   model::Catalogue catalogue;
   catalogue.sites[model::SiteId{9}].id = model::SiteId{9};
   const std::vector<Workload> workloads = {
