@@ -326,7 +326,7 @@ class Session {
     std::optional<model::TrialRecord>& record = *stored;
     if (!record) return reviewed;
     healthy_.Fill(*record);
-    const model::Trial again = Judge(*record);
+    model::Trial again = Judge(*record);
     if (again.outcome != reviewed.outcome) return reviewed;
     return campaign_.WriteTrial(again, &*record).transform([&] { return again; });
   }

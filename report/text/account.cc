@@ -116,7 +116,8 @@ std::string Symptom(const Catalogue& catalogue, const Confirmation& outage) {
     return after + (health->back ? ", failures keep occurring, though health is " : ", health stays at ") + figures;
   }
   if (model::IsHeldTest(outage.setup)) return after + ", the recovery fails and starts over, again and again.";
-  if (!outage.persists.empty()) return after + ", failures keep occurring; the soak reports no health.";
+  if (outage.IsMeasured() && !outage.persists.empty())
+    return after + ", failures keep occurring; the soak reports no health.";
   const auto health = std::ranges::find_if(outage.course.rates, [](const auto& line) { return !line.fault; });
   if (health == outage.course.rates.end()) return after + ", the outage goes on.";
   const Rise rise = RiseOf(outage.course, *health);

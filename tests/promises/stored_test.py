@@ -186,6 +186,11 @@ class Servers(Recorded):
         cells = [{(one.get("event"), one["length_ms"]) for one in file["times"]} for file in (before, after)]
         self.assertLessEqual(*cells)
 
+    def test_a_clock_that_only_a_remark_named_is_still_a_limit_of_the_verdict(self):
+        self.project = servers_project(self.project, "counter")
+        self.assert_findings_table_and_trials_are_the_same()
+        self.assertIn("tick may read the cycle counter", output(self.project, "report", "--md=-"))
+
     def test_the_guard_slows_the_same_disk_in_a_new_build(self):
         for compiler, program in ("clang-22", "mirror"), (BIN / "csnake-cc", "hooked"):
             subprocess.run([compiler, "-O1", "mirror.c", "-o", program], cwd=self.project, check=True)

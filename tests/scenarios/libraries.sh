@@ -19,7 +19,7 @@ expect 5 "no instrumented site" csnake sites list plain
 
 if [[ ${1:-} == conf ]]; then
   unshare --map-root-user --mount true || exit 77
-  echo "$lib" >ld.so.conf
+  { cat /etc/ld.so.conf; echo "$lib"; } >ld.so.conf
   expect 0 "src/check.cc" unshare --map-root-user --mount sh -ec '
     mount -t tmpfs none /var/cache
     /sbin/ldconfig -X -f ld.so.conf -C ld.so.cache

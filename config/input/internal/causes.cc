@@ -1,5 +1,7 @@
 #include "config/input/internal/causes.h"
 
+#include <yaml-cpp/exceptions.h>
+
 #include <algorithm>
 #include <array>
 #include <cstdint>
@@ -94,7 +96,8 @@ void CheckFolding(std::string_view source, std::string_view value, Position at) 
 Refusal ExplainYaml(std::string_view text, size_t offset, size_t parsed, const std::string& message) {
   offset = std::min(offset, text.size());
   const Position at = PositionOf(text, offset);
-  const std::string said = "not YAML: " + AsUtf8(message);
+  const std::string said =
+      "not YAML: " + (message == YAML::ErrorMsg::EOF_IN_SCALAR ? "a quote is never closed" : AsUtf8(message));
   // An editor shows neither a tab nor a lookalike, and the parser may stumble some lines later.
   const std::string besides = " (line " + std::to_string(at.line) + " is " + said + ")";
   bool indents = true;

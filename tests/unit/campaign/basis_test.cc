@@ -28,7 +28,8 @@ constexpr int kSeries = 6;  // Three systems with the trigger and three without.
 model::SoakSetup Writers() { return {"writers", {}}; }
 
 Trial TrialOf(Outcome outcome, const std::string& event = "restart") {
-  Trial trial{.setup = Writers(), .trigger = {.event = event}, .outcome = outcome};
+  Trial trial{
+      .setup = Writers(), .trigger = {.event = event}, .outcome = outcome, .window = {.calm_ns = 60'000'000'000}};
   if (outcome != Outcome::kStayed) return trial;
   trial.failures = {{{7}, model::Kind::kThrow, 0}};
   trial.persists = {trial.failures.front(), {{8}, model::Kind::kDelay, 0}};

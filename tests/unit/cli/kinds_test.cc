@@ -39,7 +39,8 @@ using model::Trial;
 using Trials = std::vector<Trial>;
 
 Trial Made(const std::string& event, Outcome outcome = Outcome::kRecovered) {
-  return {.setup = {"raft", {}}, .trigger = {.event = event}, .outcome = outcome};
+  return {
+      .setup = {"raft", {}}, .trigger = {.event = event}, .outcome = outcome, .window = {.calm_ns = 60'000'000'000}};
 }
 
 Trial Stayed(const std::string& event, const std::string& busy = "m1") {

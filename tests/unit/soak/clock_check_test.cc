@@ -67,7 +67,7 @@ TEST(ClockCheck, AnotherOutcomeOrDowntimeIsADifferenceAndASplitVoteIsNone) {
   down.own_clocks.difference = why;
   EXPECT_EQ(OwnClocksIn(std::vector{down}).at(Desk()), why);
 
-  simulated[0].remarks.clear();
+  simulated[0].own_clocks = {};
   EXPECT_EQ(differs(down), "") << "nothing but chance is suspected";
 }
 
