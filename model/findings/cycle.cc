@@ -4,6 +4,11 @@
 
 namespace csnake::model {
 
+Gain operator*(const Gain& a, const Gain& b) {
+  const double high = a.high > 0 && b.high > 0 ? a.high * b.high : 0;  // Not 0 times infinity.
+  return {a.low * b.low, a.mid * b.mid, high};
+}
+
 std::string_view ToName(Verdict verdict) {
   switch (verdict) {
     case Verdict::kPlausible:

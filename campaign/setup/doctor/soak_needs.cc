@@ -26,7 +26,7 @@ std::string ProblemOf(const config::Config& config, const config::Soak& soak) {
       return "health: " + problem;
   for (const auto& [role, words] : soak.roles)
     if (const std::string problem = missing(words[0], directory); !problem.empty())
-      return "role " + role + ": " + problem;
+      return ("role " + role).append(": ").append(problem);
   if (!soak.verify.empty())
     if (const std::string problem = missing(soak.verify[0], directory); !problem.empty()) return "verify: " + problem;
   for (const config::SoakEvent& event : config::FaultsIn(soak)) {
@@ -41,6 +41,7 @@ std::string ProblemOf(const config::Config& config, const config::Soak& soak) {
 
 std::vector<store::Module> ModulesOf(const config::Config& config, const config::Soak& soak) {
   std::vector<std::string> paths;
+  paths.reserve(config.programs.size());
   for (const std::string& program : config.programs) paths.push_back(runner::AbsolutePath(config, program));
   std::vector<std::string> words = runner::FirstWordsOf(soak);
   for (const config::Server& server : soak.servers)

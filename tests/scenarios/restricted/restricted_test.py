@@ -117,7 +117,8 @@ class Restricted(unittest.TestCase):
 
     def test_it_records_with_pages_of_64_kib(self) -> None:
         self.call("clang-22", "-shared", "-fPIC", HERE / "large_pages.c", "-o", "pages.so", check=True)
-        self.call("clang-22", "-DCSNAKE_LARGE_PAGES", "-fPIC", "-c", HERE.parents[2] / "instrument/hooks/page.c", check=True)
+        self.call("clang-22", "-DCSNAKE_LARGE_PAGES", "-fPIC", "-c",
+                  HERE.parents[2] / "instrument/hooks/page.c", check=True)
         self.call(BIN / "csnake-cc", "-O1", "program.c", "page.o", "-o", "aligned", check=True)
         commands = [["./aligned", way] for way in ("free", "strict", "filter_fork_files")]
         plans = []

@@ -1,4 +1,4 @@
 #include "soak/tuning.h"
 #include "soak/search/search.h"
 #include "runner/process/process.h"
-#include "store/upgrade/trial.h"
+#include "store/upgrade/catalogue.h"
