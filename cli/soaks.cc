@@ -16,8 +16,8 @@
 #include "report/text/account.h"
 #include "report/text/brief.h"
 #include "report/text/condition.h"
+#include "report/text/headroom.h"
 #include "report/text/log_text.h"
-#include "report/text/margins.h"
 #include "report/text/outage.h"
 #include "report/text/story.h"
 #include "report/text/survival.h"
@@ -145,7 +145,7 @@ std::string SoakText(const model::Catalogue& catalogue, const soak::Report& repo
         model::IsAsConfigured(outage) ? "confirmed" : "repeated", TriggerIn(catalogue, outage.setup, outage.trigger),
         outage.note.substr(0, outage.note.find('\n')));
   text += DamageText(catalogue, report.conclusions.damage) + Slowest(catalogue, report.trials);
-  text += report::MarginsText(catalogue, report.margins);
+  text += report::HeadroomText(catalogue, report.margins);
   text += (text.empty() ? "" : "\n") +
           report::SurvivalText(catalogue, report.survival, overruns, {.has_colours = HasColours()});
   return text + CountsOf(report) + VerdictOf(report) + "\n";

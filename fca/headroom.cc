@@ -23,7 +23,7 @@ std::optional<model::Fault> CheckOf(const model::Site* site, bool outcome) {
   if (site == nullptr || !site->excluded.empty()) return std::nullopt;
   const bool has_outcomes = model::HasOutcomes(site->kind);
   const model::Fault check{site->id, site->kind, static_cast<uint8_t>(has_outcomes && outcome)};
-  return (has_outcomes || outcome) && model::HasMargin(check, site->role) ? std::optional(check) : std::nullopt;
+  return (has_outcomes || outcome) && model::ComparesWithBound(check, site->role) ? std::optional(check) : std::nullopt;
 }
 
 // A delay may have lasted through several executions of its loop.

@@ -10,7 +10,7 @@
 namespace csnake::fca {
 namespace {
 
-auto HopOf(const model::Edge& edge) { return std::tuple(edge.cause, edge.effect, edge.dose.server, edge.workload); }
+auto EdgeKeyOf(const model::Edge& edge) { return std::tuple(edge.cause, edge.effect, edge.dose.server, edge.workload); }
 
 }  // namespace
 
@@ -43,19 +43,19 @@ void HeadroomEdges::MoveTo(EdgeReport& report) {
   p.reserve(edges_.size());
   for (const model::Edge& edge : edges_) p.push_back(edge.q);
   const std::vector<double> q = BenjaminiHochberg(p, tests_);
-  using Key = decltype(HopOf(edges_.front()));
+  using Key = decltype(EdgeKeyOf(edges_.front()));
   std::map<Key, model::Tipping> shown;
   for (size_t i = 0; i < edges_.size(); ++i)
-    if (q[i] <= report.fdr) shown.emplace(HopOf(edges_[i]), edges_[i].tipping);
+    if (q[i] <= report.fdr) shown.emplace(EdgeKeyOf(edges_[i]), edges_[i].tipping);
   std::set<Key> fired;
   for (model::Edge& edge : report.edges) {
-    if (edge.type != model::EdgeType::kErrorByDelay || !shown.contains(HopOf(edge))) continue;
-    edge.tipping = shown.at(HopOf(edge));
-    fired.insert(HopOf(edge));
+    if (edge.type != model::EdgeType::kErrorByDelay || !shown.contains(EdgeKeyOf(edge))) continue;
+    edge.tipping = shown.at(EdgeKeyOf(edge));
+    fired.insert(EdgeKeyOf(edge));
   }
   for (size_t i = 0; i < edges_.size(); ++i) {
     edges_[i].q = q[i];
-    if (p[i] <= report.fdr && !fired.contains(HopOf(edges_[i])))
+    if (p[i] <= report.fdr && !fired.contains(EdgeKeyOf(edges_[i])))
       (q[i] <= report.fdr ? report.edges : report.inconclusive).push_back(std::move(edges_[i]));
   }
   edges_.clear();

@@ -1,10 +1,10 @@
 find_package(Threads REQUIRED)
-csnake_library(soak SOURCES margin_summary.cc obstacles.cc stored.cc survival.cc sweep_log.cc thresholds.cc
+csnake_library(soak SOURCES headroom_summary.cc obstacles.cc stored.cc survival.cc sweep_log.cc thresholds.cc
                             tolerance.cc untried.cc view.cc
                PUBLIC csnake::model csnake::config csnake::runner csnake::store PRIVATE fmt::fmt Threads::Threads)
 target_sources(csnake_soak PRIVATE run/event_run.cc run/healthy.cc run/jobs.cc run/real_world.cc run/recorder.cc
                                    run/relaying.cc run/spare.cc run/speed.cc run/start.cc run/stopped_load.cc run/survey.cc run/system.cc)
-set(judge judge/borne.cc judge/describe.cc judge/device_knee.cc judge/judge.cc judge/margins.cc judge/measures.cc
+set(judge judge/capacity.cc judge/describe.cc judge/device_knee.cc judge/judge.cc judge/headroom.cc judge/measures.cc
           judge/service_level.cc judge/sources.cc judge/suspicion.cc)
 target_sources(csnake_soak PRIVATE ${judge} judge/growth.cc judge/levels.cc judge/load_check.cc judge/window.cc)
 target_sources(csnake_soak PRIVATE evidence/background.cc evidence/chance.cc evidence/compare.cc evidence/confirm.cc

@@ -9,9 +9,9 @@
 
 #include "model/runs/activity.h"
 #include "soak/evidence/confirm.h"
+#include "soak/headroom_summary.h"
 #include "soak/judge/judge.h"
 #include "soak/judge/load_check.h"
-#include "soak/margin_summary.h"
 #include "soak/survival.h"
 #include "soak/view.h"
 

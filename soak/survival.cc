@@ -13,7 +13,7 @@
 #include "model/trials/held_test.h"
 #include "soak/axes/capacity.h"
 #include "soak/evidence/table.h"
-#include "soak/margin_summary.h"
+#include "soak/headroom_summary.h"
 #include "soak/tolerance.h"
 #include "soak/tuning.h"
 #include "soak/untried.h"

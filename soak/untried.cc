@@ -5,7 +5,7 @@
 
 #include "config/soaks/schedule.h"
 #include "config/soaks/victims.h"
-#include "soak/judge/borne.h"
+#include "soak/judge/capacity.h"
 #include "soak/search/loads.h"
 
 namespace csnake::soak {

@@ -30,7 +30,7 @@ constexpr size_t kLoopsEach = 3;           // For a check.
 
 bool IsTimeoutOrLimit(const model::Catalogue& catalogue, const model::Fault& error) {
   const model::Site* site = catalogue.Find(error.site);
-  return site != nullptr && model::HasMargin(error, site->role) &&
+  return site != nullptr && model::ComparesWithBound(error, site->role) &&
          stitcher::AlarmOf(catalogue, error) != stitcher::Alarm::kNone;
 }
 

@@ -21,7 +21,7 @@ inline bool IsExplicit(const Fault& fault, const Role& role) {
 }
 
 // Whether `fault` is a time-out or a limit, so that its distance from firing means something.
-inline bool HasMargin(const Fault& fault, Role role) {
+inline bool ComparesWithBound(const Fault& fault, Role role) {
   if (role.checks == Checks::kSize) role.checks = Checks::kLimit;
   return (ChecksTime(role) || ChecksLimit(role)) && IsExplicit(fault, role);
 }

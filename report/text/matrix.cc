@@ -28,7 +28,7 @@ std::string TimeInCell(int64_t length_ns) { return length_ns < 1'000'000'000 ? "
 std::pair<CellState, std::string> CellStateOf(const EventResult& result) {
   const int trials = result.recovered + result.stayed_down + result.failed_permanently;
   if (result.failed_permanently > 0)
-    return {CellState::kFailed, fmt::format("FAILED for good in {} of {}", result.failed_permanently, trials)};
+    return {CellState::kFailed, fmt::format("PERMANENT failure in {} of {}", result.failed_permanently, trials)};
   if (result.stayed_down > 1) return {CellState::kFailed, fmt::format("DOWN in {} of {}", result.stayed_down, trials)};
   if (result.stayed_down == 1) return {CellState::kUnconfirmed, fmt::format("down in 1 of {}, unconfirmed", trials)};
   if (result.suspicions > 0) return {CellState::kUnconfirmed, "ok, but errors continue"};

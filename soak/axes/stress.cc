@@ -34,7 +34,7 @@ Vulnerability CostToday(const Table& table, const Scenario& top) {
 Vulnerability MeasuredCost(const Table& table, const Scenario& top) {
   const Condition& condition = top.condition;
   Vulnerability cost = CostToday(table, top);
-  int64_t overloads_ns = INT64_MAX, borne_ns = condition.cost_ns;
+  int64_t overloads_ns = INT64_MAX, capacity_ns = condition.cost_ns;
   for (const auto& [key, row] : table.Slowing(condition)) {
     const bool falls_behind = std::ranges::any_of(row, [](const Trial* one) {
       return one->knocked_out.empty() && HasLostHealth(*one) && ShareOfItsWork(*one).value_or(1) < 1;
@@ -42,13 +42,14 @@ Vulnerability MeasuredCost(const Table& table, const Scenario& top) {
     if (key.first.cost_ns > condition.cost_ns && (falls_behind || table.IsOverloaded(key.first)))
       overloads_ns = std::min(overloads_ns, key.first.cost_ns);
     if (key.second.IsNothing() && std::ranges::count(row, Outcome::kRecovered, &Trial::outcome) == std::ssize(row))
-      borne_ns = std::max(borne_ns, key.first.cost_ns);
+      capacity_ns = std::max(capacity_ns, key.first.cost_ns);
   }
   for (const Trial* ramp : table.Probes({.rate = condition.rate}, {.fault = condition.slowed})) {
     if (!ramp->borne) continue;
     cost.today = static_cast<double>(ramp->borne->today_ns);
     // The system has borne the cost of its outage and of its healthy controls, whatever the ramp said.
-    cost.capacity = cost.today + static_cast<double>(std::min(std::max(ramp->borne->cost_ns, borne_ns), overloads_ns));
+    cost.capacity =
+        cost.today + static_cast<double>(std::min(std::max(ramp->borne->cost_ns, capacity_ns), overloads_ns));
     cost.bound = overloads_ns < ramp->borne->cost_ns ? model::Bound::kSystem : ramp->borne->bound;
   }
   return cost;

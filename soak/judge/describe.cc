@@ -9,10 +9,10 @@
 #include <vector>
 
 #include "model/disturb/stress.h"
-#include "soak/judge/borne.h"
+#include "soak/judge/capacity.h"
 #include "soak/judge/growth.h"
+#include "soak/judge/headroom.h"
 #include "soak/judge/load_check.h"
-#include "soak/judge/margins.h"
 #include "soak/judge/signs.h"
 #include "soak/tuning.h"
 
@@ -197,9 +197,9 @@ void AddPersisting(const Measures& measures, const Some& persisting, Span late, 
 }
 
 // A trial without a trigger is compared as a whole with the soak as configured.
-void AddBorne(const Measures& measures, model::Trial& trial) {
+void AddCapacity(const Measures& measures, model::Trial& trial) {
   const TrialRecord& record = measures.record();
-  trial.borne = BorneOf(measures);
+  trial.borne = MeasuredCapacity(measures);
   if (IsRamp(record.plan)) return;
   const Span all{0, record.looks.size()};
   trial.watched_ns = measures.Length(all);
@@ -298,7 +298,7 @@ model::Trial Describe(const Measures& measures, Outcome outcome) {
                     outcome == Outcome::kRecovered || measures.IsHealthBack(last)};
   if (record.plan.role == model::TrialRole::kCapacity) {
     trial.course = CourseOf(measures, {});
-    AddBorne(measures, trial);
+    AddCapacity(measures, trial);
     return trial;
   }
   if (record.plan.role == model::TrialRole::kForce) {
@@ -317,7 +317,7 @@ model::Trial Describe(const Measures& measures, Outcome outcome) {
     AddBusyServers(measures, late, persisting);
   AddPersisting(measures, persisting, late, trial);
   trial.course = CourseOf(measures, persisting.empty() ? risen : persisting);
-  if (outcome != Outcome::kNotMade) trial.margins = MarginsOf(measures);
+  if (outcome != Outcome::kNotMade) trial.margins = MeasuredHeadroom(measures);
   return trial;
 }
 

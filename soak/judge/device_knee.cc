@@ -28,12 +28,12 @@ double RoomNs(const RampStep& step) {
 // Health has fallen in the last step.
 double HealthyNs(const Measures& measures, Steps steps) {
   if (KeepsRate(steps.back())) return steps.back().cost_ns / kCostStep;
-  double borne_ns = steps.front().cost_ns / kLacks;
+  double capacity_ns = steps.front().cost_ns / kLacks;
   for (const RampStep& step : steps.first(steps.size() - 1))
     if (const Span late = step.span.Part(1, 2);
         kCatchesUp * (measures.Health(late) + measures.HealthNoise(late) / kDeviations) >= measures.usual_health())
-      borne_ns = step.cost_ns;
-  return std::max(borne_ns, RoomNs(steps.back()));
+      capacity_ns = step.cost_ns;
+  return std::max(capacity_ns, RoomNs(steps.back()));
 }
 
 // All threads share one disk, which has to move what the server needs. Absent: it still has time left.
@@ -72,11 +72,11 @@ std::optional<Knee> KneeOfDevice(const Measures& measures, const Series& activit
   std::optional<double> full_ns =
       disturb::StressOf(activity.fault.site)->is_shared ? FullDiskNs(measures, activity, steps) : std::nullopt;
   // The count of reads includes those that the page cache serves, so only health shows that they fill the disk.
-  if (const auto is_borne =
+  if (const auto is_within_capacity =
           [&](const RampStep& one) { return KeepsRate(one) && measures.IsHealthBack(one.span.Part(1, 2)); };
       full_ns && model::ActivityOf(activity.fault.site) == model::Activity::kRead &&
-      std::ranges::any_of(steps,
-                          [&](const RampStep& one) { return one.cost_ns >= kMoreWork * *full_ns && is_borne(one); }))
+      std::ranges::any_of(
+          steps, [&](const RampStep& one) { return one.cost_ns >= kMoreWork * *full_ns && is_within_capacity(one); }))
     full_ns.reset();
   if (measures.record().looks[step.span.end - 1].missing > 0) return Knee{step.cost_ns / kCostStep};
   if (full_ns && KeepsRate(step)) return Knee{*full_ns};  // It has a thread for each request, and they pile up.
@@ -99,10 +99,10 @@ std::optional<Knee> KneeOfBacklog(const Measures& measures, const Series& activi
   if (full == steps.end() || steps.back().busy < kSaturated || !measures.IsAbove(activity, after, kMoreWork) ||
       extra(after) < -kMadeUp * extra(ramp) || extra(after) > -kMoved * extra(ramp))
     return std::nullopt;
-  double borne_ns = steps.front().cost_ns / kLacks;
+  double capacity_ns = steps.front().cost_ns / kLacks;
   for (const RampStep& step : steps)
-    if (KeepsRate(step)) borne_ns = step.cost_ns;
-  return Knee{std::max(borne_ns, RoomNs(*full))};
+    if (KeepsRate(step)) capacity_ns = step.cost_ns;
+  return Knee{std::max(capacity_ns, RoomNs(*full))};
 }
 
 }  // namespace csnake::soak

@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "model/runs/activity.h"
-#include "soak/judge/borne.h"
+#include "soak/judge/capacity.h"
 #include "soak/judge/describe.h"
-#include "soak/judge/margins.h"
+#include "soak/judge/headroom.h"
 #include "soak/judge/service_level.h"
 #include "soak/judge/signs.h"
 #include "soak/judge/suspicion.h"

@@ -9,7 +9,7 @@ namespace csnake::soak {
 
 using model::ChecksLimit;
 using model::ChecksTime;
-using model::HasMargin;
+using model::ComparesWithBound;
 using model::IsExplicit;
 
 inline bool IsWork(const model::Fault& fault) { return fault.kind == model::Kind::kDelay; }

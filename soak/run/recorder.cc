@@ -16,7 +16,7 @@
 #include "model/disturb/stress.h"
 #include "model/trials/held_test.h"
 #include "runner/system/links.h"
-#include "soak/judge/borne.h"
+#include "soak/judge/capacity.h"
 #include "soak/judge/judge.h"
 #include "soak/judge/levels.h"
 #include "soak/judge/window.h"
@@ -71,7 +71,7 @@ class Recording {
     const int64_t hold_ns = std::max(least_ns, DrainNs(recovery_ns > 0 ? trigger_ns / 2 : trigger_ns));
     const int64_t hold_end_ns = now_ns() + (length_ns > 0 ? length_ns : timeouts().event_ns) + recovery_ns + hold_ns;
     if (plan.setup.condition.slowed && !Bears(Measures(record_))) {
-      record_.not_made = kNotBorne;
+      record_.not_made = kOverCapacity;
       SetWindow();
       KeepOutput();
       return std::move(record_);

@@ -4,7 +4,7 @@
 
 #include "model/runs/process_name.h"
 #include "runner/process/process.h"
-#include "soak/judge/margins.h"
+#include "soak/judge/headroom.h"
 #include "soak/judge/signs.h"
 #include "soak/tuning.h"
 
@@ -82,7 +82,7 @@ Result<System::Index> System::LearnSite(const store::Monitor& monitor, bool& ask
     auto catalogue = world_.sites(catalogue_ ? soak_->Modules() : std::vector<std::string>());
     if (!catalogue) return std::unexpected(catalogue.error());
     catalogue_ = *std::move(catalogue);
-    for (auto& [comparison, numbers] : margin_numbers_)
+    for (auto& [comparison, numbers] : headroom_numbers_)
       for (std::optional<Index>& number : numbers)
         if (number && !*number) number.reset();
   }
@@ -117,14 +117,15 @@ std::optional<model::Fault> System::FaultOf(const store::Monitor& monitor) const
 }
 
 // Hooks measure more than is kept, because a unit does not know which of its numbers are times.
-System::Index System::LearnMargin(const store::LiveMargin& margin, bool outcome) {
+System::Index System::LearnHeadroom(const store::LiveMargin& margin, bool outcome) {
   const model::Site* site = catalogue_ ? catalogue_->Find(margin.site) : nullptr;
   if (site == nullptr || !site->excluded.empty() || (margin.is_wait && site->role.checks != model::Checks::kWait))
     return std::nullopt;
   const bool has_outcomes = model::HasOutcomes(site->kind);
   const model::Fault fault{site->id, site->kind, static_cast<uint8_t>(has_outcomes == outcome)};
   // The way out of a failure tells how long a back-off has left.
-  if (!ChecksTime(site->role) && (!(has_outcomes || outcome) || !HasMargin(fault, site->role))) return std::nullopt;
+  if (!ChecksTime(site->role) && (!(has_outcomes || outcome) || !ComparesWithBound(fault, site->role)))
+    return std::nullopt;
   margins_.push_back({.fault = fault, .is_wait = margin.is_wait});
   return margins_.size() - 1;
 }
@@ -132,12 +133,12 @@ System::Index System::LearnMargin(const store::LiveMargin& margin, bool outcome)
 std::vector<std::pair<size_t, store::Distances>> System::DistancesIn(const std::vector<store::LiveMargin>& margins) {
   std::vector<std::pair<size_t, store::Distances>> distances;
   for (const store::LiveMargin& margin : margins) {
-    auto& numbers = margin_numbers_[margin.comparison];
+    auto& numbers = headroom_numbers_[margin.comparison];
     for (const bool outcome : {false, true}) {
       const auto from = margin.From(outcome);
       if (!from) continue;
       std::optional<Index>& number = numbers[outcome ? 1 : 0];
-      if (!number) number.emplace(LearnMargin(margin, outcome));
+      if (!number) number.emplace(LearnHeadroom(margin, outcome));
       if (*number) distances.emplace_back(**number, *from);
     }
   }

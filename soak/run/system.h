@@ -105,7 +105,7 @@ class System {
   model::Result<void> LearnSites(const runner::SoakState& next);
   Sample Since(const runner::SoakState& next);
   void AddCounts(const runner::SoakState& next, Sample& sample);
-  Index LearnMargin(const store::LiveMargin& margin, bool outcome);
+  Index LearnHeadroom(const store::LiveMargin& margin, bool outcome);
   std::vector<std::pair<size_t, store::Distances>> DistancesIn(const std::vector<store::LiveMargin>& margins);
   void AppendHeadroom(std::span<const Sample* const> samples, model::TrialRecord& record) const;
   bool IsJustKilled() const;
@@ -127,7 +127,7 @@ class System {
   std::vector<Index> of_counts_, of_times_;     // For each element of these in the newest state.
   std::vector<model::HeadroomSeries> margins_;  // Measured so far, without their values.
   // By comparison and outcome. Absent: the present catalogue was not asked yet.
-  std::unordered_map<uint64_t, std::array<std::optional<Index>, 2>> margin_numbers_;
+  std::unordered_map<uint64_t, std::array<std::optional<Index>, 2>> headroom_numbers_;
   std::optional<std::vector<store::LiveProcess>> seats_;  // `order` and `alive` are those of the present holder.
   std::set<uint32_t> seen_;                               // Processes that cannot take a seat: they are no successors.
   bool fixed_ = false;

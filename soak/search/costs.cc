@@ -45,13 +45,13 @@ std::optional<Rung> NextCost(const Table& table, const Scenario& scenario) {
   if (ramps.empty()) return Rung{{table.With(plain), {.fault = slowed}, model::TrialRole::kCapacity}};
   const model::Borne borne = ramps.back()->borne.value_or(model::Borne());
   if (borne.cost_ns == 0 || ramps.back()->outcome == model::Outcome::kNotMade) return std::nullopt;
-  return Climb(table, {Axis::Knob::kCost, scenario}, borne.cost_ns, [&](double borne_ns) {
+  return Climb(table, {Axis::Knob::kCost, scenario}, borne.cost_ns, [&](double capacity_ns) {
     // The loop's own time counts towards its capacity too, and an outage on the first rung should be more than a note.
-    const double first_ns = (kStrain * borne_ns) - ((1 - kStrain) * static_cast<double>(borne.today_ns));
-    std::vector rungs = {RoundDown(std::max(first_ns, kStrain * kStrain * borne_ns))};
-    while (rungs.size() < kRungs && borne_ns <= MostCostNs(slowed)) {
-      rungs.push_back(RoundLevel(borne_ns));
-      borne_ns *= kCostStep;
+    const double first_ns = (kStrain * capacity_ns) - ((1 - kStrain) * static_cast<double>(borne.today_ns));
+    std::vector rungs = {RoundDown(std::max(first_ns, kStrain * kStrain * capacity_ns))};
+    while (rungs.size() < kRungs && capacity_ns <= MostCostNs(slowed)) {
+      rungs.push_back(RoundLevel(capacity_ns));
+      capacity_ns *= kCostStep;
     }
     return rungs;
   });
@@ -60,7 +60,7 @@ std::optional<Rung> NextCost(const Table& table, const Scenario& scenario) {
 class CostExplorer {
  public:
   CostExplorer(const Searched& soak, std::span<const Reached* const> first)
-      : soak_(soak), table_(soak.table), margins_(MarginsOfFirst(first, soak.table)) {
+      : soak_(soak), table_(soak.table), margins_(HeadroomOfFirst(first, soak.table)) {
     for (const Trial* trial : RecoveriesAsConfigured(table_))
       for (const model::ExtraWork& work : trial->extra)
         if (const Feeder feeder{trial, work, !soak.subject.IsSearched(trial->trigger)};
@@ -221,7 +221,7 @@ class CostExplorer {
 
   const Searched& soak_;
   const Table& table_;
-  MarginsOfThreads margins_;
+  HeadroomOfThreads margins_;
   int64_t longest_ns_ = kStallNs.front();        // It outlasts the time-outs of all threads.
   std::map<Fault, Feeder> feeders_;              // The best of each loop and device.
   std::map<Fault, std::set<size_t>> waits_for_;  // By time-out or limit: the kinds of thread whose stall can fire it.

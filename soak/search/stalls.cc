@@ -73,8 +73,8 @@ std::vector<const Reached*> FirstLoops(const Subject& subject, const Table& tabl
   return chosen;
 }
 
-MarginsOfThreads MarginsOfFirst(std::span<const Reached* const> first, const Table& table) {
-  MarginsOfThreads margins;
+HeadroomOfThreads HeadroomOfFirst(std::span<const Reached* const> first, const Table& table) {
+  HeadroomOfThreads margins;
   for (const Reached* loop : first)
     if (const Trial* stall = SweepIn(table.Row({}, loop->trigger), kStallNs.front()))
       for (const size_t role : loop->roles)
@@ -83,7 +83,7 @@ MarginsOfThreads MarginsOfFirst(std::span<const Reached* const> first, const Tab
   return margins;
 }
 
-int64_t BeyondTimeOutsNs(const Reached& loop, const MarginsOfThreads& margins, model::Clock clock) {
+int64_t BeyondTimeOutsNs(const Reached& loop, const HeadroomOfThreads& margins, model::Clock clock) {
   int64_t length_ns = kStallNs.front();
   for (const size_t role : loop.roles)
     if (const auto some = margins.find(role); some != margins.end())
@@ -124,7 +124,7 @@ void WantStalls(const Subject& subject, const Table& table, const SweepOptions& 
     want(Priority::kNext, pause, kBlindNs.back());
     want(subject.survey.clock == model::Clock::kReal ? Priority::kNext : Priority::kRest, pause, kBlindNs.front());
   }
-  const MarginsOfThreads margins = MarginsOfFirst(first, table);
+  const HeadroomOfThreads margins = HeadroomOfFirst(first, table);
   const auto is_long = [](const Trial* trial) { return trial->trigger.length_ns >= kStallNs.front(); };
   for (const Reached& one : subject.survey.reached) {
     if (model::IsActivity(one.trigger.fault.value_or(model::Fault())) || !IsChosen(one.trigger, options) ||

@@ -21,10 +21,10 @@ std::vector<model::Trigger> BlindPauses(const Subject& subject, const SweepOptio
 std::vector<const Reached*> FirstLoops(const Subject& subject, const Table& table, const SweepOptions& options);
 
 // By the kind of thread: the time-outs and limits that its first stall brought near or fired.
-using MarginsOfThreads = std::map<size_t, std::vector<model::Margin>>;
-MarginsOfThreads MarginsOfFirst(std::span<const Reached* const> first, const Table& table);
+using HeadroomOfThreads = std::map<size_t, std::vector<model::Margin>>;
+HeadroomOfThreads HeadroomOfFirst(std::span<const Reached* const> first, const Table& table);
 // A stall of this length outlasts the longest of them in the threads that run `loop`, as far as the clock allows.
-int64_t BeyondTimeOutsNs(const Reached& loop, const MarginsOfThreads& margins, model::Clock clock);
+int64_t BeyondTimeOutsNs(const Reached& loop, const HeadroomOfThreads& margins, model::Clock clock);
 
 // Adds the trials that are not made yet.
 void WantStalls(const Subject& subject, const Table& table, const SweepOptions& options,

@@ -6,7 +6,7 @@
 #include <functional>
 
 #include "model/runs/activity.h"
-#include "soak/judge/borne.h"
+#include "soak/judge/capacity.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -41,7 +41,7 @@ model::Borne LimitOf(Activity activity, const std::function<Second(double)>& ser
   while (const auto cost_ns = NextCostNs(Measures(record))) observe(StepNs(Measures(record)), *cost_ns);
   record.trigger_end = record.looks.size();
   observe(60 * kSecond, 0);
-  return BorneOf(Measures(record));
+  return MeasuredCapacity(Measures(record));
 }
 
 double Seconds(const model::Borne& borne) { return static_cast<double>(borne.cost_ns) / kSecond; }

@@ -6,7 +6,7 @@
 #include <functional>
 
 #include "simulated_system.h"
-#include "soak/judge/borne.h"
+#include "soak/judge/capacity.h"
 #include "soak/judge/judge.h"
 #include "soak/tuning.h"
 
@@ -39,7 +39,7 @@ double CapacityOf(const std::function<double(double)>& rate, double queued = 0) 
   const double backlog = queued * Measures(record).Seconds(ramp) - Measures::Count(record.series.front(), ramp);
   observe(kQuietNs, 0);
   record.series.front().counts.at(ramp.end) += static_cast<uint64_t>(std::max(0.0, backlog));
-  return static_cast<double>(BorneOf(Measures(record)).cost_ns) / kSecond;
+  return static_cast<double>(MeasuredCapacity(Measures(record)).cost_ns) / kSecond;
 }
 
 double Served(double demand, double threads, double latency) {

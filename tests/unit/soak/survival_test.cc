@@ -57,7 +57,7 @@ TEST(Matrix, HasARowForEachLengthAndNoEmptyColumn) {
             "  pause 6.0 s  no failover 5.0 s / 3.0 s    -\n"
             "  pause 16 s   down in 1 of 1, unconfirmed  -\n"
             "  pause 96 s   DOWN in 2 of 2               -\n"
-            "  backup       -                            FAILED for good in 1 of 1\n"
+            "  backup       -                            PERMANENT failure in 1 of 1\n"
             "  times: downtime (below half of the usual health) / recovery after the fault\n");
   EXPECT_THAT(matrix.rows.at(0).cells.at(0).value_or(report::Matrix::Cell()).trials,
               testing::ElementsAre(report::IdOf(trials[3])));

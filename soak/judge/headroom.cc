@@ -1,4 +1,4 @@
-#include "soak/judge/margins.h"
+#include "soak/judge/headroom.h"
 
 #include <algorithm>
 #include <array>
@@ -187,8 +187,9 @@ std::map<model::Fault, Evidence> EvidenceIn(const model::TrialRecord& record) {
   for (const Series& series : record.series) {
     model::Fault other = series.fault;
     other.value = series.fault.value == 0 ? 1 : 0;
-    if (HasMargin(series.fault, series.role)) all.try_emplace(series.fault, series.role).first->second.fired = &series;
-    if (model::HasOutcomes(other.kind) && HasMargin(other, series.role))
+    if (ComparesWithBound(series.fault, series.role))
+      all.try_emplace(series.fault, series.role).first->second.fired = &series;
+    if (model::HasOutcomes(other.kind) && ComparesWithBound(other, series.role))
       all.try_emplace(other, series.role).first->second.opposite = &series;
   }
   for (const HeadroomSeries& series : record.margins)
@@ -251,7 +252,7 @@ int64_t LongestBackOffNs(const Measures& measures) {
   return longest_ns;
 }
 
-std::vector<Margin> MarginsOf(const Measures& measures) {
+std::vector<Margin> MeasuredHeadroom(const Measures& measures) {
   const model::TrialRecord& record = measures.record();
   if (record.plan.role != model::TrialRole::kSweep || !record.not_made.empty()) return {};
   const Times times = TimesOf(measures);

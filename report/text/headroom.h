@@ -1,4 +1,4 @@
-// report/text/margins.h — what soak trials show about time-outs and limits, in words and for programs.
+// report/text/headroom.h — what soak trials show about time-outs and limits, in words and for programs.
 //
 // Private to report/, report/explorer/ and cli/, as json_parts.h is.
 #pragma once
@@ -12,7 +12,7 @@
 namespace csnake::report {
 
 // The first few of each list, for a terminal. Empty when there is nothing to say.
-std::string MarginsText(const model::Catalogue& catalogue, const model::HeadroomSummary& summary);
+std::string HeadroomText(const model::Catalogue& catalogue, const model::HeadroomSummary& summary);
 
 // The whole lists: `nearest`, `fired`, `unmeasured`, `known` and `unreached` (docs/formats.md#headroom).
 nlohmann::ordered_json MarginsJson(const model::Catalogue& catalogue, const model::HeadroomSummary& summary);

@@ -1,6 +1,6 @@
-// soak/margin_summary.h — the margins of all trials together: which limits are nearest, and what was never reached.
+// soak/headroom_summary.h — the margins of all trials together: which limits are nearest, and what was never reached.
 //
-//   Trial::margins, Sweep::reached => SummariseHeadroom() => report/text/margins.h
+//   Trial::margins, Sweep::reached => SummariseHeadroom() => report/text/headroom.h
 //
 // Pure.
 #pragma once

@@ -1,4 +1,4 @@
-#include "soak/judge/borne.h"
+#include "soak/judge/capacity.h"
 
 #include <algorithm>
 #include <cmath>
@@ -125,7 +125,7 @@ std::optional<int64_t> NextCostNs(const Measures& measures) {
   return std::llround(steps.back().cost_ns);
 }
 
-model::Borne BorneOf(const Measures& measures) {
+model::Borne MeasuredCapacity(const Measures& measures) {
   const model::TrialRecord& record = measures.record();
   const Span span = IsRamp(record.plan) ? measures.before() : Span{0, record.looks.size()};
   model::Borne borne{.load = measures.Health(span), .bound = Bound::kNone, .rate_today = record.rate_today};

@@ -1,7 +1,7 @@
-// soak/judge/borne.h — what does a system bear without a trigger?
+// soak/judge/capacity.h — what does a system bear without a trigger?
 //
 //   a record with a rising cost => NextCostNs() => the recorder sets it, and looks for StepNs() => NextCostNs() ...
-//   a record with the role kCapacity => BorneOf()
+//   a record with the role kCapacity => MeasuredCapacity()
 //
 // The cost rises until health falls or the loop itself is saturated; a queue that nobody waits for shows only the last.
 // Failures say nothing, because soft time-outs fire far below the capacity. Pure.
@@ -24,12 +24,12 @@ int64_t StepNs(const Measures& measures);
 // Absent: the system does not bear the last cost, or no cost tells more.
 std::optional<int64_t> NextCostNs(const Measures& measures);
 
-model::Borne BorneOf(const Measures& measures);
+model::Borne MeasuredCapacity(const Measures& measures);
 
 // Whether a system with a steady cost is as healthy, before its trigger, as systems without one.
 bool Bears(const Measures& measures);
 // The note of a trial that was not made for that reason.
-inline constexpr std::string_view kNotBorne =
+inline constexpr std::string_view kOverCapacity =
     "the system is overloaded under this stress setting even without a trigger";
 // The note of a trial in which no iteration was slowed.
 inline constexpr std::string_view kCostNotPaid =

@@ -1,4 +1,4 @@
-#include "soak/margin_summary.h"
+#include "soak/headroom_summary.h"
 
 #include <algorithm>
 #include <functional>
@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "model/trials/configured.h"
-#include "soak/judge/margins.h"
+#include "soak/judge/headroom.h"
 #include "soak/judge/signs.h"
 #include "soak/thresholds.h"
 
@@ -46,7 +46,8 @@ void Add(Seen trials, model::HeadroomSummary& summary) {
 
 bool IsTimeOutOrLimit(const model::Site& site) {
   return site.excluded.empty() && (ChecksTime(site.role) || ChecksLimit(site.role)) &&
-         (HasMargin({site.id, site.kind, 0}, site.role) || HasMargin({site.id, site.kind, 1}, site.role));
+         (ComparesWithBound({site.id, site.kind, 0}, site.role) ||
+          ComparesWithBound({site.id, site.kind, 1}, site.role));
 }
 
 void AddUnreached(const model::Catalogue& catalogue, std::span<const store::Sweep> sweeps,

@@ -1,4 +1,4 @@
-#include "report/text/margins.h"
+#include "report/text/headroom.h"
 
 #include <fmt/format.h>
 
@@ -91,7 +91,7 @@ Json SeenJson(const model::Catalogue& catalogue, const std::vector<SeenHeadroom>
 
 }  // namespace
 
-std::string MarginsText(const model::Catalogue& catalogue, const model::HeadroomSummary& summary) {
+std::string HeadroomText(const model::Catalogue& catalogue, const model::HeadroomSummary& summary) {
   const NameOfFault name = [&](const model::Fault& fault) { return Describe(catalogue, fault); };
   const auto fired = [&](const SeenHeadroom& seen) {
     return fmt::format("{}\n    within {}, under {}", WithWait(seen.margin, name),

@@ -1,6 +1,6 @@
-// soak/judge/margins.h — how near each time-out and limit came to firing in one trial, and which trigger would fire it.
+// soak/judge/headroom.h — how near each time-out and limit came to firing in one trial, and which trigger would fire it.
 //
-//   TrialRecord: counts and distances => MarginsOf() => Trial::margins => trigger lengths, margin_summary.h
+//   TrialRecord: counts and distances => MeasuredHeadroom() => Trial::margins => trigger lengths, margin_summary.h
 //
 // Pure. Cost: linear in the looks, for each time-out and limit.
 #pragma once
@@ -26,6 +26,6 @@ int64_t LongestBackOffNs(const Measures& measures);
 // The nearest come first, then the unmeasured ones, then those that fire in health too. The list is cut short, but it
 // has every margin with `fires_after_ns`, and every measured time-out and limit that does not fire in health. It is
 // empty unless the record is of a sweep whose trigger took place.
-std::vector<model::Margin> MarginsOf(const Measures& measures);
+std::vector<model::Margin> MeasuredHeadroom(const Measures& measures);
 
 }  // namespace csnake::soak

@@ -1,5 +1,5 @@
 // From the distances and counts of a record to margins and trigger lengths, and from those of all trials to a summary.
-#include "soak/judge/margins.h"
+#include "soak/judge/headroom.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -10,7 +10,7 @@
 #include <random>
 #include <vector>
 
-#include "soak/margin_summary.h"
+#include "soak/headroom_summary.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -64,7 +64,7 @@ class Trial {
   }
 
   model::TrialRecord& record() { return record_; }
-  std::vector<Margin> Margins() const { return MarginsOf(Measures(record_)); }
+  std::vector<Margin> Margins() const { return MeasuredHeadroom(Measures(record_)); }
   Margin Only() const {
     const std::vector<Margin> margins = Margins();
     EXPECT_EQ(margins.size(), 1U);
@@ -76,7 +76,7 @@ class Trial {
   model::TrialRecord record_;
 };
 
-TEST(Margins, ALongTimeOutIsExtrapolatedFromTheStall) {
+TEST(HeadroomInTrial, ALongTimeOutIsExtrapolatedFromTheStall) {
   const Margin margin = Trial().Distance([](double at_s) { return 59'900 - 1000 * Stalled(at_s); }, 60'000).Only();
   EXPECT_EQ(margin.fault, kFails);
   EXPECT_NEAR(Seconds(margin.fires_after_ns), 59.9, 0.1);
@@ -84,21 +84,21 @@ TEST(Margins, ALongTimeOutIsExtrapolatedFromTheStall) {
   EXPECT_NEAR(margin.under_trigger, 0.102, 0.001);
 }
 
-TEST(Margins, ADeadlineThatIsAskedOnlyWhileARequestIsPendingIsExtrapolatedToo) {
+TEST(HeadroomInTrial, ADeadlineThatIsAskedOnlyWhileARequestIsPendingIsExtrapolatedToo) {
   const auto pending = [](double at_s) { return Stalled(at_s) > 0 ? 30 - at_s : kNotAsked; };
   const Margin margin = Trial().Distance(pending, 30).Only();
   EXPECT_NEAR(Seconds(margin.fires_after_ns), 30, 0.1);
   EXPECT_EQ(margin.at_rest, kUnmeasured);
 }
 
-TEST(Margins, ATimedWaitTellsItsLength) {
+TEST(HeadroomInTrial, ATimedWaitTellsItsLength) {
   const auto left = [](double at_s) { return Stalled(at_s) == kStallS ? 4e9 : Stalled(at_s) > 0 ? kNotAsked : 9.99e9; };
   const Margin margin = Trial(Checks::kWait).Distance(left, 10e9).Only();
   EXPECT_NEAR(Seconds(margin.wait_ns), 10, 0.01);
   EXPECT_NEAR(Seconds(margin.fires_after_ns), 10, 0.1);
 }
 
-TEST(Margins, WhatFiredTellsWhenItDidWithoutAnyDistance) {
+TEST(HeadroomInTrial, WhatFiredTellsWhenItDidWithoutAnyDistance) {
   const auto from = [](double first_s) {
     return Trial().Counts(kFails, [=](double at_s) { return at_s > first_s ? 5 : 0; }).Only();
   };
@@ -106,12 +106,12 @@ TEST(Margins, WhatFiredTellsWhenItDidWithoutAnyDistance) {
   EXPECT_EQ(from(7).fires_after_ns, 6 * kSecond) << "a stalled thread notices its timeout after the stall";
 }
 
-TEST(Margins, ATimerThatFiresInHealthHasNoLength) {
+TEST(HeadroomInTrial, ATimerThatFiresInHealthHasNoLength) {
   const auto each_second = [](double at_s) { return std::lround(at_s * 5) % 5 == 0 ? 1 : 0; };
   EXPECT_EQ(Trial().Counts(kFails, each_second).Only(), (Margin{kFails, 1, 1, 0}));
 }
 
-TEST(Margins, OfAPredicateOnlyTheAnswerThatCameSecondIsAFailure) {
+TEST(HeadroomInTrial, OfAPredicateOnlyTheAnswerThatCameSecondIsAFailure) {
   Trial trial;
   trial.record().series.clear();
   const Fault yes{{2}, Kind::kNegation, 1}, no{{2}, Kind::kNegation, 0};
@@ -120,13 +120,13 @@ TEST(Margins, OfAPredicateOnlyTheAnswerThatCameSecondIsAFailure) {
               ElementsAre(Margin{yes, kUnmeasured, 1, 3200 * kMillisecond}, Margin{no, kUnmeasured, 1}));
 }
 
-TEST(Margins, WhatComesNearerWithoutTheTriggerIsNotExtrapolated) {
+TEST(HeadroomInTrial, WhatComesNearerWithoutTheTriggerIsNotExtrapolated) {
   EXPECT_EQ(Trial().Distance([](double at_s) { return 50 - at_s; }, 0).Only().fires_after_ns, 0) << "a long timer";
   const auto seldom = [](double at_s) { return std::lround(at_s * 5) % 15 == 1 ? 50 - at_s : kNotAsked; };
   EXPECT_EQ(Trial().Distance(seldom, 0).Only().fires_after_ns, 0) << "the same, asked every 3 s";
 }
 
-TEST(Margins, AQueueThatLevelsOffOrHardlyMovesIsNotExtrapolated) {
+TEST(HeadroomInTrial, AQueueThatLevelsOffOrHardlyMovesIsNotExtrapolated) {
   const auto length = [](const Course& queue) {
     return Trial(Checks::kLimit).Distance([&](double at_s) { return 100 - queue(Stalled(at_s)); }, 100).Only();
   };
@@ -135,7 +135,7 @@ TEST(Margins, AQueueThatLevelsOffOrHardlyMovesIsNotExtrapolated) {
   EXPECT_EQ(length([](double stalled_s) { return 5 * stalled_s; }).fires_after_ns, 20 * kSecond);
 }
 
-TEST(Margins, ALateAnswerCountsOnlyWhenItTookAsLongAsTheStall) {
+TEST(HeadroomInTrial, ALateAnswerCountsOnlyWhenItTookAsLongAsTheStall) {
   const auto length = [](double late_s, double took_ms) {
     const auto left_ms = [=](double at_s) { return 20'000 - (std::abs(at_s - late_s) < 0.1 ? took_ms : 0); };
     return Trial().Distance(left_ms, 20'000).Only().fires_after_ns;
@@ -145,7 +145,7 @@ TEST(Margins, ALateAnswerCountsOnlyWhenItTookAsLongAsTheStall) {
   EXPECT_EQ(length(4, 6000), 0);
 }
 
-TEST(Margins, NoiseGivesNoLength) {
+TEST(HeadroomInTrial, NoiseGivesNoLength) {
   for (unsigned seed = 0; seed < 200; ++seed) {
     std::mt19937 random(seed);
     std::normal_distribution<double> distance(1000, 100);
@@ -154,18 +154,18 @@ TEST(Margins, NoiseGivesNoLength) {
   }
 }
 
-TEST(Margins, ADeadlineThatStandsForNeverDoesNotMakeOthersNear) {
+TEST(HeadroomInTrial, ADeadlineThatStandsForNeverDoesNotMakeOthersNear) {
   EXPECT_NEAR(Trial().Distance([](double at_s) { return 1000 - 10 * Stalled(at_s); }, 3e10).Only().under_trigger, 0.06,
               0.001);
 }
 
-TEST(Margins, APartOfTheConditionThatIsMetInHealthSaysNothing) {
+TEST(HeadroomInTrial, APartOfTheConditionThatIsMetInHealthSaysNothing) {
   Trial trial;
   EXPECT_EQ(trial.Distance([](double) { return 0; }, 10).Only(), (Margin{kFails, kUnmeasured, kUnmeasured}));
   EXPECT_EQ(trial.Distance([](double at_s) { return 12 - Stalled(at_s); }, 12).Only().fires_after_ns, 12 * kSecond);
 }
 
-TEST(Margins, WithoutADistanceItIsUnmeasuredAndOnlySweepsHaveAny) {
+TEST(HeadroomInTrial, WithoutADistanceItIsUnmeasuredAndOnlySweepsHaveAny) {
   Trial trial;
   EXPECT_EQ(trial.Only(), (Margin{kFails, kUnmeasured, kUnmeasured}));
   trial.record().plan.role = model::TrialRole::kConfirm;
@@ -184,7 +184,7 @@ Trial Crowd(Checks checks) {
   return trial;
 }
 
-TEST(Margins, NearerLimitsCrowdOutNoTimeOutAndNoLimit) {
+TEST(HeadroomInTrial, NearerLimitsCrowdOutNoTimeOutAndNoLimit) {
   Trial trial = Crowd(Checks::kLimit);
   trial.record().series.back().role.checks = Checks::kTime;
   const std::vector<Margin> margins = trial.Margins();
@@ -193,13 +193,13 @@ TEST(Margins, NearerLimitsCrowdOutNoTimeOutAndNoLimit) {
   EXPECT_EQ(margins.back().fault.site.value, 100U);
 }
 
-TEST(Margins, OfSizesTheNearestAreKept) {
+TEST(HeadroomInTrial, OfSizesTheNearestAreKept) {
   const std::vector<Margin> margins = Crowd(Checks::kSize).Margins();
   ASSERT_EQ(margins.size(), kHeadroomsKept);
   EXPECT_EQ(margins.front().fault.site.value, 1U);
 }
 
-TEST(Margins, AnUnmeasuredTimeOutIsKeptBeforeUnmeasuredLimits) {
+TEST(HeadroomInTrial, AnUnmeasuredTimeOutIsKeptBeforeUnmeasuredLimits) {
   Trial trial = Crowd(Checks::kLimit);
   trial.record().margins.clear();
   trial.record().series.back().role.checks = Checks::kTime;

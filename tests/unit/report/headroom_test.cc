@@ -1,5 +1,5 @@
 // What `csnake soak` says about time-outs and limits.
-#include "report/text/margins.h"
+#include "report/text/headroom.h"
 
 #include <gtest/gtest.h>
 
@@ -37,29 +37,29 @@ model::HeadroomSummary Summary() {
           .unreached = {{{4}, {5}, {6}, {7}, {8}, {9}, {10}}}};
 }
 
-TEST(MarginsReport, TellsWhatFiredWhatIsNearestAndWhatWasNeverReached) {
-  const std::string text = MarginsText(Code(), Summary());
+TEST(HeadroomReport, TellsWhatFiredWhatIsNearestAndWhatWasNeverReached) {
+  const std::string text = HeadroomText(Code(), Summary());
   for (const char* part :
        {"(a.cc:2), a wait of 1.0 s\n    within 1.0 s, under ", "not measured in the steady state, 19 % under ",
         "(soak shop); about 32 s of that would fire it\n", "was not measured:\n  error return in Serve (a.cc:3)\n",
         "no soak reached, 7 of 10:\n  `return kLate` in Serve (a.cc:4)\n", "  and 2 more\n"})
     EXPECT_TRUE(text.contains(part)) << "looked for \"" << part << "\" in:\n" << text;
-  EXPECT_EQ(MarginsText(Code(), {}), "");
+  EXPECT_EQ(HeadroomText(Code(), {}), "");
 }
 
-TEST(MarginsReport, TimeOutsDoNotHideTheFirstLimits) {
+TEST(HeadroomReport, TimeOutsDoNotHideTheFirstLimits) {
   model::Catalogue catalogue = Code();
   model::HeadroomSummary summary;
   for (auto& [id, site] : catalogue.sites) {
     site.role.checks = id.value <= 7 ? model::Checks::kTime : model::Checks::kLimit;
     summary.nearest.push_back({{Error(id.value), 0, 0.5}, {"shop", {}}, {.event = "pause"}});
   }
-  const std::string text = MarginsText(catalogue, summary);
+  const std::string text = HeadroomText(catalogue, summary);
   for (const int line : {1, 5, 8, 9}) EXPECT_TRUE(text.contains("(a.cc:" + std::to_string(line) + ")")) << text;
   EXPECT_TRUE(text.ends_with("  and 3 more\n")) << text;
 }
 
-TEST(MarginsReport, WhatIsUnknownIsNullForPrograms) {
+TEST(HeadroomReport, WhatIsUnknownIsNullForPrograms) {
   const auto json = MarginsJson(Code(), Summary());
   EXPECT_TRUE(json["nearest"][0]["at_rest"].is_null());
   EXPECT_EQ(json["nearest"][0]["under_trigger"], 0.19);
