@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <tuple>
@@ -20,6 +21,8 @@
 #include "model/trials/window.h"
 
 namespace csnake::model {
+
+struct Diagnosis;  // diagnosis.h
 
 // A soak of csnake.yml under one choice of its `vary` settings, and under a condition; or a held test.
 struct SoakSetup {
@@ -385,15 +388,18 @@ struct Confirmation {
   std::string unready = {};
   bool has_page_cache = false;  // As its first trial.
   // `trigger` is the shortest, and its evidence may come from longer ones. These are the lengths of the trigger
-  int64_t repeated_ns = 0;            // behind `with`,
-  int64_t ablated_ns = 0;             // behind `prevented_by`,
-  int64_t watched_after_ns = 0;       // and behind `watched_ns`.
-  int shortest = 0, shortest_of = 0;  // Instances with `trigger` itself: stayed down, of so many.
+  int64_t repeated_ns = 0;                          // behind `with`,
+  int64_t ablated_ns = 0;                           // behind `prevented_by`,
+  int64_t watched_after_ns = 0;                     // and behind `watched_ns`.
+  int shortest = 0, shortest_of = 0;                // Instances with `trigger` itself: stayed down, of so many.
+  std::shared_ptr<const Diagnosis> diagnosis = {};  // Null: none was made yet.
+  bool outlasts_stress = false;                     // As its diagnosis has shown.
 
   // Whether its trials have rates, or ablations were made. Otherwise only `persists` tells what sustains it.
   bool IsMeasured() const { return knock_outs > 0 || !prevented_by.empty() || !failures.empty() || !work.empty(); }
-  // Whether it needs a cost, another scale, or more than the configured rate.
-  bool IsConditional() const {
+  // Whether it lasts only under a cost, another scale, or more than the configured rate.
+  bool IsConditional() const { return BeginsUnderStress() && !outlasts_stress; }
+  bool BeginsUnderStress() const {
     const Condition& condition = setup.condition;
     return condition.slowed || !condition.scales.empty() ||
            (vulnerability && static_cast<double>(condition.rate) > vulnerability->today);
@@ -416,8 +422,9 @@ struct Damage {
   int64_t watched_ns = 0;                     // As in Confirmation.
   std::vector<Fault> stopped = {};            // These two are as in its first trial.
   std::string unready = {};
-  std::vector<LogLine> log = {};                  // As in Confirmation.
-  std::map<std::string, int> other_endings = {};  // Trials of `with_of` that failed in another way, by their words.
+  std::vector<LogLine> log = {};                    // As in Confirmation.
+  std::map<std::string, int> other_endings = {};    // Trials of `with_of` that failed in another way, by their words.
+  std::shared_ptr<const Diagnosis> diagnosis = {};  // As in Confirmation.
 
   bool operator==(const Damage&) const = default;
 };
