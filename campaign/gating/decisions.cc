@@ -27,15 +27,15 @@ Result<void> SaveKnown(const config::Config& config, const std::optional<gate::B
 }
 
 Result<void> Decide(const config::Config& config, std::span<const store::Change> changes,
-                    std::span<const gate::Story> stories, WriteText write) {
+                    std::span<const gate::Story> findings, WriteText write) {
   const auto known = ReadKnown(config);
   if (!known) return std::unexpected(known.error());
   gate::Baseline baseline = known->baseline;
   for (const store::Change& change : changes) {
-    const auto story = std::ranges::find(stories, change.id, &gate::Story::id);
-    if (change.decision && story == stories.end())
+    const auto finding = std::ranges::find(findings, change.id, &gate::Story::id);
+    if (change.decision && finding == findings.end())
       return Fail(model::Code::kNotFound, "the campaign has no finding " + change.id + " any more");
-    baseline = change.decision ? gate::Accept(std::move(baseline), *story, stories)
+    baseline = change.decision ? gate::Accept(std::move(baseline), *finding, findings)
                                : gate::Remove(std::move(baseline), change.id);
   }
   return SaveKnown(

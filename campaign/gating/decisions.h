@@ -24,8 +24,8 @@ model::Result<void> SaveKnown(const config::Config& config, const std::optional<
 
 // A decided finding enters the baseline file, which remembers what it looks like, so that the decision follows it when
 // code is renamed. A finding whose decision is removed leaves that file too, and counts as new again.
-// `stories` are those of the campaign. Errors: kNotFound  a decision is about none of them; those of the files.
+// `findings` are those of the campaign. Errors: kNotFound  a decision is about none of them; those of the files.
 model::Result<void> Decide(const config::Config& config, std::span<const store::Change> changes,
-                           std::span<const gate::Story> stories, WriteText write);
+                           std::span<const gate::Story> findings, WriteText write);
 
 }  // namespace csnake::campaign

@@ -35,7 +35,7 @@ Result<Retry> TriggerAgain(const Workplace& place, const Now& now, const model::
 
 // The experiments of a stitched cycle get as many runs again.
 Result<Retry> InjectAgain(const Workplace& place, const Now& now, const model::Cluster& cluster,
-                          const gate::Story& story) {
+                          const gate::Story& finding) {
   const model::Findings& findings = now.analysis.findings;
   const auto experiments = ExperimentsOf(findings, findings.cycles[cluster.cycles.front()]);
   runner::RunOptions options;
@@ -48,8 +48,8 @@ Result<Retry> InjectAgain(const Workplace& place, const Now& now, const model::C
   if (!again) return std::unexpected(again.error());
   const bool there = std::ranges::any_of(
       gate::StoriesOf(again->catalogue, again->findings, place.wording),
-      [&](const auto& other) { return gate::MayFeedItself(other) && gate::IsSame(story, other, now.tried.code); });
-  return Retry{story.id, there ? Outcome::kHappened : Outcome::kDidNot};
+      [&](const auto& other) { return gate::MayFeedItself(other) && gate::IsSame(finding, other, now.tried.code); });
+  return Retry{finding.id, there ? Outcome::kHappened : Outcome::kDidNot};
 }
 
 Result<Retry> TryAgain(const Workplace& place, const Now& now, const gate::Finding& finding) {

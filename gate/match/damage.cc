@@ -26,15 +26,15 @@ std::string DamageIdOf(const SoakKey& soak, const TriggerKey& trigger) {
                     .substr(0, 12);
 }
 
-void RelateToDamage(std::span<const Story> stayed, const Kills& kills, std::span<Story> stories) {
-  for (Story& story : stories) {
-    if (story.damage) AddKind(stayed, story);
-    const SoakKey soak = story.margin ? story.margin->soak : SoakKey();
-    for (const TriggerKey& trigger : story.triggers) {
+void RelateToDamage(std::span<const Story> stayed, const Kills& kills, std::span<Story> findings) {
+  for (Story& finding : findings) {
+    if (finding.damage) AddKind(stayed, finding);
+    const SoakKey soak = finding.margin ? finding.margin->soak : SoakKey();
+    for (const TriggerKey& trigger : finding.triggers) {
       const std::string id = DamageIdOf(soak, trigger);
-      if (std::ranges::count(stories, id, &Story::id) > 0) continue;
-      if (kills.contains({soak, trigger})) story.kills.insert(trigger);
-      if (story.shows_no_work || story.kills.contains(trigger)) story.former_ids.push_back(id);
+      if (std::ranges::count(findings, id, &Story::id) > 0) continue;
+      if (kills.contains({soak, trigger})) finding.kills.insert(trigger);
+      if (finding.shows_no_work || finding.kills.contains(trigger)) finding.former_ids.push_back(id);
     }
   }
 }

@@ -19,7 +19,7 @@ std::string DamageIdOf(const SoakKey& soak, const TriggerKey& trigger);
 using Kills = std::set<std::pair<SoakKey, TriggerKey>>;
 
 // Gives damage its `crash` and `health` from the trials that `stayed` down, and outages the ids that they would have as damage.
-void RelateToDamage(std::span<const Story> stayed, const Kills& kills, std::span<Story> stories);
+void RelateToDamage(std::span<const Story> stayed, const Kills& kills, std::span<Story> findings);
 
 // Whether this entry counts as damage only because no extra work was seen.
 bool LackedOnlyWork(const Story& damage);

@@ -61,10 +61,10 @@ bool AreOtherLoops(const Story& before, const Story& now, const Places& code) {
 }
 
 // The trigger is the same, or a loop of `before` has the extra work.
-bool ShareCause(const Story& before, const Margin& margin, const Story& now, const Places& code) {
-  if (now.margin && IsSameTrigger(margin.trigger, now.margin->trigger, code)) return true;
+bool ShareCause(const Story& before, const Margin& scenario, const Story& now, const Places& code) {
+  if (now.margin && IsSameTrigger(scenario.trigger, now.margin->trigger, code)) return true;
   std::vector<Place> loops = before.loops;
-  if (margin.trigger.place) loops.push_back(*margin.trigger.place);
+  if (scenario.trigger.place) loops.push_back(*scenario.trigger.place);
   return std::ranges::any_of(loops, [&](const Place& loop) { return IsAmong(loop, now.work, code); });
 }
 
@@ -102,9 +102,9 @@ double LikenessOfDamage(const Story& before, const Story& now, const Places& cod
   return LackedOnlyWork(before) && now.shows_no_work && now.only_signs ? kSomeErrors : 0;
 }
 
-std::set<TriggerKey> TriggersOf(const Story& story) {
-  std::set<TriggerKey> triggers = story.triggers;
-  if (story.margin) triggers.insert(story.margin->trigger);
+std::set<TriggerKey> TriggersOf(const Story& finding) {
+  std::set<TriggerKey> triggers = finding.triggers;
+  if (finding.margin) triggers.insert(finding.margin->trigger);
   return triggers;
 }
 

@@ -1,6 +1,6 @@
 // gate/match/likeness.h — do two campaigns tell of the same finding?
 //
-//   a story of an older build + one of this build => Likeness() => compare.h
+//   a finding of an older build + one of this build => Likeness() => compare.h
 //
 // An outage is its line to repair. Where one side has none (its explanation is open),
 // the soak and the errors that keep occurring decide. docs/ci.md#the-baseline-file has the rules. Pure.

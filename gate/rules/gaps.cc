@@ -55,10 +55,10 @@ std::string GapOf(const model::SoakBasis& soak, const model::Basis& basis, const
 // Whether the project lives with this outage, so that it would not fail the build if it were confirmed.
 bool IsKnown(const Story& outage, const Known& known, const Tried& tried, const Rules& rules) {
   if (UnconfirmedFailureOf(outage, known.baseline.outcomes, tried.code) != nullptr) return true;
-  return std::ranges::any_of(known.baseline.stories, [&](const Story& story) {
-    if ((story.condition && !outage.condition) || !IsSame(story, outage, tried.code)) return false;
-    if (!WhyWorse(story, outage, tried).empty()) return false;
-    const auto decision = std::ranges::find(known.decisions, story.id, &Decision::id);
+  return std::ranges::any_of(known.baseline.stories, [&](const Story& entry) {
+    if ((entry.condition && !outage.condition) || !IsSame(entry, outage, tried.code)) return false;
+    if (!WhyWorse(entry, outage, tried).empty()) return false;
+    const auto decision = std::ranges::find(known.decisions, entry.id, &Decision::id);
     return decision == known.decisions.end() || !IsExpired(*decision, rules.today);
   });
 }
@@ -111,8 +111,8 @@ std::vector<std::string> UnconfirmedGaps(std::span<const Margin> stayed_down, co
   if (!rules.Has(kNewConfirmed) && !rules.Has(kNewDamage)) return gaps;
   for (const Margin& down : stayed_down) {
     const auto is_open = [&](const Story& outage) {
-      const Margin margin = outage.margin.value_or(Margin{});
-      return margin.soak == down.soak && margin.trigger == down.trigger && margin.process == down.process &&
+      const Margin scenario = outage.margin.value_or(Margin{});
+      return scenario.soak == down.soak && scenario.trigger == down.trigger && scenario.process == down.process &&
              !IsKnown(outage, known, tried, rules);
     };
     if (const auto open = std::ranges::find_if(tried.unconfirmed, is_open); open != tried.unconfirmed.end())

@@ -22,29 +22,31 @@ const SoakOutline* FindSoak(std::span<const SoakOutline> soaks, const SoakKey& k
 }
 
 // An outage of the baseline file, in the form of a guard.
-Guard AsGuard(const Story& story, std::span<const SoakOutline> soaks, const model::Catalogue& catalogue) {
-  const Margin& margin = *story.margin;
-  const Condition under = story.condition.value_or(Condition());
-  const SoakOutline* soak = FindSoak(soaks, margin.soak);
-  const bool is_doubled = margin.stayed_ms < kDoubledBelowMs && !(soak && soak->fixed.contains(margin.trigger.event));
-  Guard guard{.id = story.id,
-              .setup = {margin.soak.name, margin.soak.settings},
-              .place = margin.trigger.place,
-              .trigger = {.event = margin.trigger.event,
-                          .program = margin.process.program,
-                          .instance = margin.process.instance,
-                          .length_ns = (is_doubled ? 2 : 1) * margin.stayed_ms * kMillisecond},
-              .slowed = under.slowed,
-              .clock = !story.condition && margin.stayed_ms > kRealTimeMaxMs ? model::Clock::kSimulated : under.clock};
+Guard AsGuard(const Story& entry, std::span<const SoakOutline> soaks, const model::Catalogue& catalogue) {
+  const Margin& scenario = *entry.margin;
+  const Condition under = entry.condition.value_or(Condition());
+  const SoakOutline* soak = FindSoak(soaks, scenario.soak);
+  const bool is_doubled =
+      scenario.stayed_ms < kDoubledBelowMs && !(soak && soak->fixed.contains(scenario.trigger.event));
+  Guard guard{
+      .id = entry.id,
+      .setup = {scenario.soak.name, scenario.soak.settings},
+      .place = scenario.trigger.place,
+      .trigger = {.event = scenario.trigger.event,
+                  .program = scenario.process.program,
+                  .instance = scenario.process.instance,
+                  .length_ns = (is_doubled ? 2 : 1) * scenario.stayed_ms * kMillisecond},
+      .slowed = under.slowed,
+      .clock = !entry.condition && scenario.stayed_ms > kRealTimeMaxMs ? model::Clock::kSimulated : under.clock};
   guard.setup.condition = {.rate = under.rate,
                            .slowed_in = under.slowed_in,
                            .cost_ns = under.cost_ns,
                            .recovery_ns = under.recovery_ns,
                            .scales = under.scales};
   if (!guard.place) return guard;
-  guard.trigger.fault = {.site = {}, .kind = margin.fault.value_or(model::Kind::kDelay), .value = 0};
+  guard.trigger.fault = {.site = {}, .kind = scenario.fault.value_or(model::Kind::kDelay), .value = 0};
   // Only two kinds confirm an outage, so an entry that names none means the one that its place has.
-  if (!margin.fault && !TriggerIn(guard, catalogue)) guard.trigger.fault->kind = model::Kind::kLibraryError;
+  if (!scenario.fault && !TriggerIn(guard, catalogue)) guard.trigger.fault->kind = model::Kind::kLibraryError;
   return guard;
 }
 
@@ -82,10 +84,10 @@ Scenarios ScenariosOf(const Committed& committed, const model::Catalogue& catalo
   for (const Guard& guard : committed.guards)
     if (committed.conditional || !IsConditional(guard)) add(guard);
   // A gate holds no tests.
-  for (const Story& story : committed.stories)
-    if (story.margin && story.margin->soak.held_test.empty() && !story.damage &&
-        (committed.conditional || !story.condition))
-      add(AsGuard(story, committed.soaks, catalogue));
+  for (const Story& entry : committed.stories)
+    if (entry.margin && entry.margin->soak.held_test.empty() && !entry.damage &&
+        (committed.conditional || !entry.condition))
+      add(AsGuard(entry, committed.soaks, catalogue));
   return scenarios;
 }
 

@@ -23,6 +23,11 @@ constexpr std::string_view kMayBeOld = "it may be old, because the baseline's ca
 using gate::Again;
 using gate::Judgement;
 
+const std::map<gate::Status, Status> kStatuses = {{gate::Status::kNew, Status::kNew},
+                                                  {gate::Status::kKnown, Status::kKnown},
+                                                  {gate::Status::kFixed, Status::kFixed},
+                                                  {gate::Status::kNotChecked, Status::kNotChecked}};
+
 std::string_view Explain(Again again) {
   switch (again) {
     case Again::kNotTried:
@@ -54,8 +59,9 @@ std::string ProductionText(std::string_view lead, const gate::Story& story) {
 }
 
 std::string Lines(const gate::Finding& finding) {
-  std::string text = fmt::format("{:<11}  {:<9}  {}  {}\n", ToName(finding.status), VerdictName(finding.story),
-                                 finding.story.id, OneLine(finding.story.words));
+  const std::string_view verdict = finding.story.damage ? "permanent failure" : VerdictName(finding.story);
+  std::string text = fmt::format("{:<11}  {:<9}  {}  {}\n", ToName(finding.status), verdict, finding.story.id,
+                                 OneLine(finding.story.words));
   const auto add = [&](std::string_view line) {
     if (!line.empty()) text += fmt::format("{:<13}{}\n", "", OneLine(line));
   };
@@ -110,7 +116,7 @@ std::vector<StayedDown> StayedDownOf(const Judgement& judgement) {
   for (const gate::Finding& one : judgement.findings) {
     if (!one.damage || !one.story.margin) continue;
     StayedDown& down = add(*one.story.margin);
-    down.words = fmt::format("{} ({} damage {})", one.story.words, ToName(one.status), one.story.id);
+    down.words = fmt::format("{} ({} permanent failure {})", one.story.words, ToName(one.status), one.story.id);
     down.damage = one.story.id;
     down.fails = one.fails();
     down.is_new = one.decision ? one.expired : one.status == gate::Status::kNew;
@@ -149,7 +155,7 @@ std::string Besides(const Judgement& judgement, const std::string& said) {
   std::vector<std::string> damage;
   for (const StayedDown& one : StayedDownOf(judgement))
     if (one.is_new && !said.contains(one.damage)) damage.push_back(damage.empty() ? one.words : one.damage);
-  std::string text = damage.empty() ? "" : fmt::format(". NEW DAMAGE: {}", fmt::join(damage, "; "));
+  std::string text = damage.empty() ? "" : fmt::format(". NEW PERMANENT FAILURE: {}", fmt::join(damage, "; "));
   if (const auto& all = judgement.violations; !all.empty() && !said.contains(OneLine(all.front().words)))
     text += ". Also: " + all.front().words;
   if (judgement.violations.size() > 1) text += fmt::format(" (and {} more)", judgement.violations.size() - 1);
@@ -207,16 +213,18 @@ const gate::Wording kWording = {.finding = OneLine,
                                     },
                                 .damage = WordsOf};
 
+std::string_view ToName(Status status) {
+  for (const auto& [compared, shown] : kStatuses)
+    if (shown == status) return ToName(compared);
+  return "suppressed";
+}
+
 std::string ConditionText(const gate::Condition& condition) {
   return fmt::format("only with {}, from {}{}", gate::KindText(condition), gate::LevelText(condition),
                      condition.rough ? " or less" : "");
 }
 
 std::map<std::string, Judged> JudgedOf(const Judgement& judgement) {
-  static const std::map<gate::Status, Status> kStatuses = {{gate::Status::kNew, Status::kNew},
-                                                           {gate::Status::kKnown, Status::kKnown},
-                                                           {gate::Status::kFixed, Status::kFixed},
-                                                           {gate::Status::kNotChecked, Status::kNotChecked}};
   std::map<std::string, Judged> all;
   for (const gate::Finding& one : judgement.findings) {
     Judged& judged = all[one.story.id];

@@ -43,22 +43,6 @@ Finding FindingOf(const Subject& subject, const model::Cluster& cluster) {
 
 }  // namespace
 
-std::string_view ToName(Status status) {
-  switch (status) {
-    case Status::kNew:
-      return "new";
-    case Status::kKnown:
-      return "known";
-    case Status::kFixed:
-      return "fixed";
-    case Status::kNotChecked:
-      return "not-checked";
-    case Status::kSuppressed:
-      return "suppressed";
-  }
-  return "unknown";
-}
-
 std::string FromTop(const Subject& subject, const std::string& file) {
   if (subject.folder.empty()) return file;
   return (std::filesystem::path(subject.folder) / file).lexically_normal().string();

@@ -102,7 +102,7 @@ Node UpgradeTrigger(const Node& trigger) {
   return map.Done();
 }
 
-// Schema 1 named the soak, the trigger and the process of a margin or a cell in the words of the build log.
+// Schema 1 named the soak, the trigger and the process of a scenario or a cell in the words of the build log.
 Draft WithTypedKeys(const Node& node) {
   constexpr std::string_view kOf = " of ";
   Draft entry(node);

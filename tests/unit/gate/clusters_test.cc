@@ -192,7 +192,7 @@ TEST(Passing, NamesNewDamageAndTheNotesOfSoaks) {
   Judgement judgement = Judge({}, Damaged("restart", "a crashed"), CodeOf(Code()), {});
   judgement.basis = {.soaks = {{.setup = {"raft", {}}, .notes = {"1 of 11 collapsed"}}}};
   EXPECT_EQ(Conclude(judgement), Ending::kPass);
-  for (const char* words : {"new damage d", "1 of 11 collapsed"}) {
+  for (const char* words : {"new permanent failure d", "1 of 11 collapsed"}) {
     ExpectInEveryReport(judgement, words);
     EXPECT_TRUE((ToText(judgement) + Sentence(judgement, "")).contains(words));
     EXPECT_TRUE(ToJson(judgement).contains(words));

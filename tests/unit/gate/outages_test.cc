@@ -296,7 +296,7 @@ TEST(Damage, IsListedAndPassesUnlessItsRuleIsSet) {
   EXPECT_EQ(Conclude(judgement), Ending::kPass);
   EXPECT_TRUE(ToText(judgement).contains(now[0].id + "  soak writers stayed down after delay in F1: a process is gone"))
       << ToText(judgement);
-  EXPECT_TRUE(Sentence(judgement, "").contains("(new damage " + now[0].id));
+  EXPECT_TRUE(Sentence(judgement, "").contains("(new permanent failure " + now[0].id));
   const auto json = nlohmann::json::parse(ToJson(judgement));
   EXPECT_TRUE(json.at("findings").empty());
   EXPECT_EQ(json.at("stayed_down").at(0).at("damage"), json.at("damage").at(0).at("id"));
