@@ -43,10 +43,10 @@ class Recorded(unittest.TestCase):
         self.assertEqual({one["id"]: one["status"] for one in compared["findings"] + compared["damage"]},
                          dict.fromkeys(ids, status))
 
-    def assert_schema_1_is_whole(self, name, *ids, status="known"):
+    def assert_baseline_is_whole(self, file, *ids, status="known"):
         """The campaign still has each entry and each cell of the file, and an update loses none."""
         baseline = self.project / "csnake-baseline.json"
-        before = (HERE / f"stored/schema1/{name}.json").read_text()
+        before = (HERE / "stored" / file).read_text()
         baseline.write_text(before)
         self.assert_baseline_knows(*ids, status=status)
         self.assertEqual(json.loads(output(self.project, "diff", str(baseline), ".", "--json"))["notes"], [])
@@ -93,7 +93,7 @@ class Stored(Recorded):
         self.assert_baseline_knows(CONFIRMED, PLAUSIBLE)
 
     def test_a_baseline_of_schema_1_is_whole(self):
-        self.assert_schema_1_is_whole("shop", CONFIRMED, PLAUSIBLE)
+        self.assert_baseline_is_whole("schema1/shop.json", CONFIRMED, PLAUSIBLE)
 
     def test_the_decisions_stay_when_one_is_changed(self):
         before = (self.project / "csnake-triage.yml").read_text()
@@ -135,12 +135,13 @@ class Servers(Recorded):
     def test_the_baseline_knows_the_finding(self):
         self.assert_baseline_knows(CONDITIONAL)
 
-    def test_baselines_of_schema_1_are_whole(self):
+    def test_baselines_of_each_schema_are_whole(self):
         for name, *ids in (("servers", CONDITIONAL), ("links", "c-82a2e09e9511"), ("held", "c-22991bab32a9"),
                            ("unasked", "d-5cce1a6fe9dc", "d-7bba14ab9ddf")):
-            with self.subTest(name):
-                self.project = servers_project(Path(self.enterContext(tempfile.TemporaryDirectory())), name)
-                self.assert_schema_1_is_whole(name, *ids, status="not-checked" if name == "links" else "known")
+            for file in f"schema1/{name}.json", f"schema2/{name}.json":
+                with self.subTest(file):
+                    self.project = servers_project(Path(self.enterContext(tempfile.TemporaryDirectory())), name)
+                    self.assert_baseline_is_whole(file, *ids, status="not-checked" if name == "links" else "known")
 
     def test_an_outage_on_both_clocks_and_damage_are_the_same(self):
         self.project = servers_project(self.project, "clocks")
