@@ -2,11 +2,11 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
-#include <algorithm>
 #include <filesystem>
 #include <string_view>
 
 #include "campaign/gating/known.h"
+#include "campaign/gating/one_guard.h"
 #include "campaign/gating/project.h"
 #include "cli/command.h"
 #include "cli/terminal/interrupt.h"
@@ -18,8 +18,6 @@
 #include "report/text/judgement.h"
 #include "report/text/log_text.h"
 #include "report/text/trials.h"
-#include "runner/tests/project.h"
-#include "soak/run/real_world.h"
 #include "store/committed/folder_lock.h"
 
 namespace csnake::cli {
@@ -55,44 +53,6 @@ std::string CtestLines(const config::Config& config, const std::string& id, cons
 std::string ConditionLine(const model::Catalogue& catalogue, const model::SoakSetup& setup) {
   if (setup.condition.IsNone()) return "";
   return "# The guard runs in " + report::OneLine(report::NameOf(catalogue, setup)) + "\n";
-}
-
-// What the guard does in the code and the soak as they are now. Errors: kUnavailable  it cannot check anything.
-Result<model::TrialPlan> PlanOf(const config::Config& config, const gate::Guard& guard,
-                                const model::Catalogue& catalogue) {
-  const auto soak = std::ranges::find(config.soaks, guard.setup.name, &config::Soak::name);
-  const auto lacks = [&](const std::string& name, int64_t value) {
-    return model::Fail(model::Code::kUnavailable,
-                       fmt::format("the guard {0} cannot check anything: it needs the {1} {2}, and soak {3} has no "
-                                   "{{{1}}} any more; delete the guard, or write it anew from a finding",
-                                   guard.id, name, value, soak->name));
-  };
-  const model::Condition& condition = guard.setup.condition;
-  if (condition.rate > 0 && soak != config.soaks.end() && soak->rate <= 0) return lacks("rate", condition.rate);
-  for (const auto& [name, value] : condition.scales)
-    if (soak != config.soaks.end() && !soak->scales.contains(name)) return lacks(name, value);
-  const auto setup = gate::SetupIn(guard, catalogue);
-  if (!setup) return std::unexpected(setup.error());
-  auto trigger = gate::TriggerIn(guard, catalogue);
-  if (!trigger) return std::unexpected(trigger.error());
-  std::error_code ignored;
-  if (std::string& program = trigger->program; !program.empty())
-    program = std::filesystem::weakly_canonical(std::filesystem::path(config.root) / program, ignored);
-  return model::TrialPlan{*setup, *trigger};
-}
-
-bool HasAllOrdinary(const gate::Guard& guard, const model::Catalogue& catalogue) {
-  const gate::Places code = gate::PlacesOf(catalogue);
-  return std::ranges::none_of(guard.ordinary,
-                              [&](const gate::Place& place) { return gate::Find(place, code).empty(); });
-}
-
-std::string AdviceOn(const model::Condition& condition, const soak::Asked& answer) {
-  if (answer.last.caveat == model::Caveat::kIdleStress)
-    return "; if the fix does without that loop, this guard has done its job";
-  if (answer.last.caveat == model::Caveat::kNoSuchProcess)
-    return "; the guard's slowed_in has to name a process of the soak";
-  return condition.IsNone() ? "" : "; this machine may be too slow for the guard's stress setting";
 }
 
 class GuardCommand final : public Command {
@@ -164,60 +124,35 @@ class GuardCommand final : public Command {
   }
 
   int Try(const Globals& globals, const config::Config& config) const {
-    const std::string path = std::filesystem::path(config.root) / file_;
-    if (!std::filesystem::is_regular_file(path))
-      return Report({model::Code::kNotFound, "there is no guard " + path + "; `csnake guard FP` writes one"});
-    const auto text = campaign::ReadText(path);
-    if (!text) return Report(text.error());
-    const auto guard = store::GuardFromText(*text, file_);
+    const auto guard = campaign::ReadGuard(config, file_);
     if (!guard) return Report(guard.error());
     CatchInterrupts();
     ProgressLine progress(globals.verbosity);
-    runner::Project project;
-    if (const auto good = runner::AddPrograms(config, project, progress); !good) return Report(good.error());
-    const auto hooked = runner::CheckSoakable(config, project);
-    soak::Sites sites(config.root, std::move(project));
-    // A fault point may be in a program that only the soak's script names.
-    if (!hooked || !PlanOf(config, *guard, *sites.Now()) || !HasAllOrdinary(*guard, *sites.Now())) {
-      const auto started = soak::LearnPrograms(config, AsConfigured(guard->setup), sites, Interrupted());
-      if (!started && started.error().code == model::Code::kInterrupted) return Report(started.error());
-      if (!hooked && sites.Modules().empty()) return Report(hooked.error());
-    }
-    const auto catalogue = sites.Now();
-    const auto plan = PlanOf(config, *guard, *catalogue);
-    if (!plan) {
-      Print("INCONCLUSIVE: " + report::OneLine(plan.error().message) + "\n");
-      return kInconclusive;
-    }
-    Print(ConditionLine(*catalogue, plan->setup));
-    const auto make = soak::TrialMaker(config, sites, soak::ClockToRepeat(config, guard->clock), Interrupted(),
-                                       gate::OrdinaryIn(*guard, *catalogue));
-    return make ? Judge(*make, *plan, *guard) : Report(make.error());
+    const auto on_begin = [](const model::Catalogue& catalogue, const model::SoakSetup& setup) {
+      Print(ConditionLine(catalogue, setup));
+    };
+    const auto on_trial = [](const model::Trial& trial) {
+      Print(report::GuardLine(trial));
+      std::fflush(stdout);  // A CI service ends a job that is silent for long.
+    };
+    const auto outcome = campaign::RunGuard(config, *guard, {on_begin, on_trial}, progress, Interrupted());
+    return outcome ? Tell(*guard, *outcome) : Report(outcome.error());
   }
 
-  static int Judge(const soak::MakeTrial& make, const model::TrialPlan& wanted, const gate::Guard& guard) {
-    const auto answer = soak::Ask(wanted.setup, wanted.trigger, soak::GuardRule(), [&](const model::TrialPlan& plan) {
-      auto trial = make(plan);
-      if (trial) Print(report::GuardLine(*trial));
-      std::fflush(stdout);  // A CI service ends a job that is silent for long.
-      return trial;
-    });
-    if (!answer) return Report(answer.error());
-    Print(fmt::format("With the trigger, {} of {} instances stayed down.\n", answer->triggered.down,
-                      answer->triggered.of));
-    if (answer->answer == soak::Answer::kConfirmed) {
+  static int Tell(const gate::Guard& guard, const campaign::GuardOutcome& outcome) {
+    const std::optional<soak::Asked>& asked = outcome.asked;
+    if (asked)
+      Print(fmt::format("With the trigger, {} of {} instances stayed down.\n", asked->triggered.down,
+                        asked->triggered.of));
+    if (outcome.ending == gate::Ending::kFail) {
       Print(fmt::format("FAILED: the outage {} is back: {}\n", guard.id, guard.story));
       return kFindings;
     }
-    if (answer->answer != soak::Answer::kRefuted) {
-      Print("INCONCLUSIVE: " + answer->why + AdviceOn(guard.setup.condition, *answer) + "\n");
+    if (outcome.ending == gate::Ending::kInconclusive) {
+      Print("INCONCLUSIVE: " + (asked ? outcome.why : report::OneLine(outcome.why)) + "\n");
       return kInconclusive;
     }
-    if (const std::string mild = gate::WhyTooMild(guard, answer->last); !mild.empty()) {
-      Print("INCONCLUSIVE: " + mild + "\n");
-      return kInconclusive;
-    }
-    if (model::Persists(answer->last.outcome))
+    if (asked && model::Persists(asked->last.outcome))
       Print("The remaining errors come from background tasks: they also occur without the trigger.\n");
     Print(fmt::format("PASSED: the system recovers: {} is not back\n", guard.id));
     return kPass;
