@@ -203,6 +203,7 @@ class Try {
     const auto busy_ns = state().cpu_ns - first.cpu_ns + state().pressure.longest_ns;
     if (soak_.servers.empty() && Seconds(busy_ns) >= kFilling * Seconds(state().at_ns - first.at_ns))
       tried_.end = Tried::End::kStillStarting;
+    tried_.load_was_late = true;
     return Fail(Code::kUnavailable, soak_.ReportsHealth()
                                         ? "it reported no health in time (--wait). " + watch_.system().WhyNoHealth()
                                         : "it reached no site in time (--wait)");
@@ -513,7 +514,7 @@ Result<Tried> TryOn(model::Clock clock, const config::Config& config, const conf
   tried.problem = good.error().message;
   if (good.error().cause == model::Cause::kKeepsRealTime) tried.needs_real_time = WhyRealTime(good.error());
   tried.ends_campaign = EndsCampaign(good.error());
-  if (tried.problem.contains("(--wait)")) tried.problem += "\nIf it only needs more time: " + longer;
+  if (tried.load_was_late) tried.problem += "\nIf it only needs more time: " + longer;
   if (tried.end == Tried::End::kFailed && soak.servers.empty() && project.binaries.empty() &&
       (*system)->Modules().empty()) {
     tried.end = Tried::End::kNoHooks;

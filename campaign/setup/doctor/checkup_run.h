@@ -31,6 +31,7 @@ struct Tried {
   std::optional<soak::Speed> speed = {};  // Absent: it was tried in real time.
   std::string needs_real_time = {};       // Why, although run.clock allows simulated time.
   bool ends_campaign = false;             // `csnake soak` would stop at this problem.
+  bool load_was_late = false;             // The wait for its load ran out.
   int64_t start_ns = 0;                   // The real time in which its servers and its load were started.
 };
 
