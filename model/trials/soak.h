@@ -394,6 +394,8 @@ struct Confirmation {
   int shortest = 0, shortest_of = 0;                // Instances with `trigger` itself: stayed down, of so many.
   std::shared_ptr<const Diagnosis> diagnosis = {};  // Null: none was made yet.
   bool outlasts_stress = false;                     // As its diagnosis has shown.
+  // Only its diagnosis tells it from this outage, of which it would be a variant. Null: its trials tell it from all others.
+  std::shared_ptr<const Confirmation> split_from = {};
 
   // Whether its trials have rates, or ablations were made. Otherwise only `persists` tells what sustains it.
   bool IsMeasured() const { return knock_outs > 0 || !prevented_by.empty() || !failures.empty() || !work.empty(); }
@@ -425,6 +427,7 @@ struct Damage {
   std::vector<LogLine> log = {};                    // As in Confirmation.
   std::map<std::string, int> other_endings = {};    // Trials of `with_of` that failed in another way, by their words.
   std::shared_ptr<const Diagnosis> diagnosis = {};  // As in Confirmation.
+  std::vector<Trigger> others = {};                 // Their diagnoses have the same failing step and the same cure.
 
   bool operator==(const Damage&) const = default;
 };
