@@ -14,8 +14,8 @@
 #include "model/trials/times.h"
 #include "report/formats/json_parts.h"
 #include "report/text/account.h"
-#include "report/text/brief.h"
 #include "report/text/condition.h"
+#include "report/text/diagnosis.h"
 #include "report/text/headroom.h"
 #include "report/text/log_text.h"
 #include "report/text/outage.h"
@@ -112,8 +112,13 @@ std::string CountsOf(const soak::Report& report) {
 
 std::string DamageText(const model::Catalogue& catalogue, std::span<const model::Damage> all) {
   constexpr size_t kLogLinesListed = 3;
-  std::string text = all.empty() ? "" : "permanent failures (damage), without a sustaining loop:\n";
+  std::string text = all.empty() ? "" : "permanent failures:\n";
   for (const model::Damage& damage : all.first(std::min(kListed, all.size()))) {
+    // No command shows a permanent failure by itself, so all of its diagnosis stands here.
+    if (damage.diagnosis) {
+      text += report::TerminalText(report::DiagnosedOf(catalogue, damage), false, "  ") + "\n";
+      continue;
+    }
     text +=
         fmt::format("  after {}, {} of {}: {}; observed for {}\n", TriggerIn(catalogue, damage.setup, damage.trigger),
                     damage.with, damage.with_of, damage.why, report::FormatSpan(damage.watched_ns));
@@ -128,7 +133,11 @@ std::string DamageText(const model::Catalogue& catalogue, std::span<const model:
     if (!damage.persists.empty() && model::IsError(damage.persists.front().kind))
       text += "    keeps occurring: " + report::Describe(catalogue, damage.persists.front()) + "\n";
   }
-  return all.size() > kListed ? text + fmt::format("  and {} more\n", all.size() - kListed) : text;
+  if (all.size() > kListed) text += fmt::format("  and {} more\n", all.size() - kListed);
+  if (const auto open = std::ranges::count(all, nullptr, &model::Damage::diagnosis); open > 0)
+    text += fmt::format("  No diagnosis was made of {}. `csnake soak --diagnose` makes one.\n",
+                        all.size() == 1 ? "it" : fmt::format("{} of them", open));
+  return text;
 }
 
 std::string SoakText(const model::Catalogue& catalogue, const soak::Report& report, const report::Overruns& overruns,
@@ -137,7 +146,7 @@ std::string SoakText(const model::Catalogue& catalogue, const soak::Report& repo
   for (const std::string& note : report.notes) text += "note: " + note + "\n";
   for (const model::Confirmation& outage : Ranked(report.conclusions.confirmed))
     text +=
-        fmt::format("\n{}\n{}: {}\n", report::BriefOf(catalogue, outage).Lines(),
+        fmt::format("\n{}\n{}: {}\n", report::TerminalText(report::DiagnosedOf(catalogue, outage)),
                     outage.IsNote() ? "note" : report::VerdictNameOf(outage), report::Tell(catalogue, outage, width));
   for (const model::Trial& outage : report.conclusions.unconfirmed)
     text += fmt::format(

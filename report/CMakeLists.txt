@@ -10,6 +10,7 @@ csnake_library(report SOURCES text/account.cc text/condition.cc formats/drawing.
 target_compile_definitions(csnake_report PRIVATE CSNAKE_VERSION="${PROJECT_VERSION}")
 target_sources(csnake_report PRIVATE text/brief.cc text/evidence.cc text/judgement.cc text/load_figures.cc text/headroom.cc text/matrix.cc text/production.cc text/survival.cc formats/survival_json.cc text/sustaining_loop.cc
                internal/activity_phrase.cc)
+target_sources(csnake_report PRIVATE formats/diagnosis_json.cc internal/diagnosis_page.cc internal/diagnosis_phrase.cc text/diagnosis.cc text/remedies.cc text/retry.cc)
 csnake_batch(csnake_report 5 text/judgement.cc internal/draw_levels.cc formats/json_parts.cc text/matrix.cc text/survival.cc formats/survival_json.cc text/sustaining_loop.cc formats/trace.cc text/trials.cc text/account.cc)
 add_subdirectory(bundle)
 add_subdirectory(explorer)

@@ -19,8 +19,8 @@
 #include "report/formats/json.h"
 #include "report/score/score.h"
 #include "report/text/account.h"
-#include "report/text/brief.h"
 #include "report/text/condition.h"
+#include "report/text/diagnosis.h"
 #include "report/text/evidence.h"
 #include "report/text/fold.h"
 #include "report/text/judgement.h"
@@ -77,6 +77,9 @@ std::string Line(const campaign::Analysis& analysis, const model::Cluster& clust
   if (cluster.confirmation) {
     const model::Confirmation& outage = analysis.findings.confirmations[*cluster.confirmation];
     const report::Account account = report::AccountOf(analysis.catalogue, outage);
+    if (outage.diagnosis)
+      return fmt::format("{:<{}}{}{}\n{:<{}}In {}: {}\n", head, indent, account.headline, ways, "", indent,
+                         report::OneLine(report::NameOf(outage.setup)), account.Paragraph());
     const std::string under = account.condition.empty() ? "" : account.condition + "\n" + std::string(indent, ' ');
     return fmt::format("{:<{}}{}{}{}\n{:<{}}In {}: {}\n", head, indent, under, account.title, ways, "", indent,
                        report::OneLine(report::NameOf(outage.setup)), account.Paragraph());
@@ -106,15 +109,21 @@ std::string Legend(const model::Findings& findings) {
   const auto waiting = static_cast<size_t>(std::ranges::count_if(findings.clusters, [&](const model::Cluster& cluster) {
     return model::IsReported(findings.cycles[cluster.cycles.front()]) && report::AwaitsTest(findings, cluster);
   }));
+  const auto open = static_cast<size_t>(std::ranges::count_if(findings.confirmations, [](const auto& outage) {
+    return !outage.diagnosis && !model::IsHeldTest(outage.setup);
+  }));
   return fmt::format(
       "\nConfirmed: soak trials reproduced this outage. {}Plausible: tests showed each edge of a cycle "
       "that "
-      "leads back to its first fault. {}More: csnake show ID\n",
+      "leads back to its first fault. {}More: csnake show ID\n{}",
       CountByStatus(findings).at("conditional") > 0
           ? "Conditional: they did so under the stress setting that it names. "
           : "",
       waiting > 0 ? fmt::format("{} of these {} still to be put to the test. ", waiting, waiting == 1 ? "is" : "are")
-                  : "");
+                  : "",
+      open > 0
+          ? "No diagnosis was made of " + report::Counted(open, "outage") + ". `csnake soak --diagnose` makes one.\n"
+          : "");
 }
 
 std::string EdgeList(const campaign::Analysis& analysis) {
@@ -302,8 +311,8 @@ class ShowCommand final : public Command {
  private:
   std::string Text(const config::Config& config, const campaign::Analysis& analysis, const model::Cycle& cycle) const {
     const model::Confirmation* outage = report::ConfirmationOf(analysis.findings, cycle);
-    std::string text = outage ? report::BriefOf(analysis.catalogue, *outage).Lines() + "\n" +
-                                    Outage(config, analysis, cycle, *outage) + Trials(analysis, *outage) +
+    std::string text = outage ? Diagnosis(analysis, *outage) + Outage(config, analysis, cycle, *outage) +
+                                    Trials(analysis, *outage) +
                                     "  Repeat it: " + report::ReproCommand(fingerprint_, *outage) + "\n" +
                                     Namesakes(config, analysis, *outage)
                               : "";
@@ -311,6 +320,10 @@ class ShowCommand final : public Command {
     if (cycle.edges.empty()) return text;
     text += (outage ? "\n" : "") + report::Show(analysis.catalogue, analysis.findings, cycle, config.root, lines_);
     return text + Refused(config, options_, analysis, cycle) + (evidence_ ? AllEvidence(analysis, cycle) : "");
+  }
+
+  std::string Diagnosis(const campaign::Analysis& analysis, const model::Confirmation& outage) const {
+    return report::TerminalText(report::DiagnosedOf(analysis.catalogue, outage), evidence_) + "\n";
   }
 
   std::string Outage(const config::Config& config, const campaign::Analysis& analysis, const model::Cycle& cycle,
@@ -347,7 +360,8 @@ class ShowCommand final : public Command {
     for (const model::Cluster& cluster : findings.clusters) {
       if (cluster.id != id || !cluster.confirmation || cluster.confirmation == index) continue;
       const model::Confirmation& other = findings.confirmations[*cluster.confirmation];
-      text += evidence_ ? "\n" + Outage(config, analysis, findings.cycles[cluster.cycles.front()], other)
+      text += evidence_ ? "\n" + Diagnosis(analysis, other) +
+                              Outage(config, analysis, findings.cycles[cluster.cycles.front()], other)
                         : fmt::format("  Also {} in {}: {}\n", report::VerdictNameOf(other),
                                       report::OneLine(report::NameOf(other.setup)),
                                       report::AccountOf(analysis.catalogue, other).headline);

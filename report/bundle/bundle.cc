@@ -14,8 +14,8 @@
 #include "config/soaks/find_event.h"
 #include "report/bundle/script.h"
 #include "report/formats/drawing.h"
-#include "report/text/brief.h"
 #include "report/text/condition.h"
+#include "report/text/diagnosis.h"
 #include "report/text/evidence.h"
 #include "report/text/fold.h"
 #include "report/text/outage.h"
@@ -198,7 +198,7 @@ Result<std::string> WriteBundle(const config::Config& config, const store::Campa
       fmt::format("# An outage that outlasts its trigger ({})\n\n{}\n![The course of the outage](finding.svg)\n\n"
                   "## How to repeat it\n\n{}\nEach line in logs/ begins with its seconds from the trigger.\n\n"
                   "## Evidence\n\n{}\n## Versions\n\n{}",
-                  told.front().cluster->id, Verbatim(BriefOf(subject.catalogue, *outage).Lines()),
+                  told.front().cluster->id, Verbatim(Fold(TerminalText(told.front().diagnosed, true), kWidth)),
                   Verbatim(Fold(how, kWidth)),
                   Verbatim(Fold(
                       Tell(subject.catalogue, *outage, kWidth, {.whole = true}) + ClientRetriesIn(*outage, all_trials),

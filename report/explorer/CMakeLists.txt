@@ -13,7 +13,7 @@ add_custom_command(OUTPUT ${embedded_page}
 set_source_files_properties(${embedded_page} PROPERTIES COMPILE_OPTIONS -Wno-overlength-strings)
 
 csnake_library(explorer SOURCES
-  api/api.cc api/findings.cc api/lanes.cc api/map.cc api/overview.cc api/request.cc api/runs.cc api/saved_page.cc api/situations.cc api/snapshot.cc
+  api/api.cc api/findings.cc api/frames.cc api/lanes.cc api/map.cc api/overview.cc api/request.cc api/runs.cc api/saved_page.cc api/situations.cc api/snapshot.cc
   api/source_files.cc api/triage.cc api/values.cc api/watch.cc server/server.cc ${embedded_page}
   PUBLIC csnake::model csnake::store csnake::gate PRIVATE csnake::report nlohmann_json::nlohmann_json Boost::headers Threads::Threads)
 csnake_batch(csnake_explorer 2 api/values.cc)

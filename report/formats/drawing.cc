@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "model/trials/cause.h"
 #include "report/internal/draw.h"
 #include "report/internal/phrase.h"
 #include "report/text/levels.h"
@@ -53,7 +54,10 @@ Node EndDrawing(Node svg, double y) {
 
 double DrawStory(Node svg, const Subject& subject, const Finding& finding) {
   if (!finding.outage) return DrawSteps(svg, kTop, subject, *finding.cycle);
-  const double y = DrawCourse(svg, DrawOutage(svg, kTop, subject, *finding.outage) + 20, subject, *finding.outage);
+  // Without a line to fix, the loop only guesses at what the round of a diagnosis shows.
+  const bool has_loop = model::CauseOf(*finding.outage) || !HasShape(finding.outage->diagnosis.get());
+  const double top = has_loop ? DrawOutage(svg, kTop, subject, *finding.outage) + 20 : kTop;
+  const double y = DrawCourse(svg, top, subject, *finding.outage);
   if (finding.cycle->edges.empty()) return y;
   DrawText(svg, kTop, y + 34, "cs-head", "The cycle that the tests showed");
   return DrawSteps(svg, y + 48, subject, *finding.cycle);

@@ -67,6 +67,14 @@ const Format* FindFormat(std::string_view name) {
   return found == kFormats.end() ? nullptr : &*found;
 }
 
+std::optional<Place> PlaceOfDiagnosis(const Subject& subject, const Diagnosed& diagnosed) {
+  if (diagnosed.diagnosis == nullptr) return std::nullopt;
+  for (const model::NamedFunction& function : diagnosed.diagnosis->functions)
+    for (const model::Frame& frame : function.stack)
+      if (frame.line > 0 && subject.sources.contains(frame.file)) return Place{frame.file, frame.line};
+  return std::nullopt;
+}
+
 Place PlaceOf(const Subject& subject, const Finding& finding) {
   std::vector<model::Fault> faults = model::FaultsOf(subject.findings, *finding.cycle);
   std::ranges::stable_partition(faults, [](const model::Fault& fault) { return fault.kind == model::Kind::kDelay; });
@@ -75,6 +83,9 @@ Place PlaceOf(const Subject& subject, const Finding& finding) {
     if (finding.outage->trigger.fault) faults.insert(faults.begin(), *finding.outage->trigger.fault);
     if (const auto cause = model::CauseOf(*finding.outage)) faults.insert(faults.begin(), *cause);
   }
+  // A line that an ablation has shown outranks a function that was only observed.
+  if (finding.outage && !model::CauseOf(*finding.outage))
+    if (const auto place = PlaceOfDiagnosis(subject, finding.diagnosed)) return *place;
   for (const model::Fault& fault : faults)
     if (const model::Site* site = subject.catalogue.Find(fault.site); site != nullptr && !model::IsActivity(fault))
       return {site->file, std::max(1, site->line), std::max(1, site->column)};

@@ -6,6 +6,7 @@
 // add one: 1. its function below, 2. a row in formats.cc, 3. a reader that we did not write in tests/reports/check.py.
 #pragma once
 
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -48,5 +49,7 @@ struct Place {
   int column = 1;
 };
 Place PlaceOf(const Subject& subject, const Finding& finding);
+// The first named function, or caller of one, whose source lies in the project. Absent: there is none.
+std::optional<Place> PlaceOfDiagnosis(const Subject& subject, const Diagnosed& diagnosed);
 
 }  // namespace csnake::report

@@ -111,6 +111,18 @@ void AddSurvival(Node main, const Matrix& matrix, const SurvivalTable& table) {
   }
 }
 
+void AddPermanentFailures(Node main, const Subject& subject) {
+  const std::vector<model::Damage>& all = subject.findings.damage;
+  for (const model::Damage& damage : std::span(all).first(std::min(kArticles, all.size()))) {
+    Node article = Add(main, "article");
+    AddPhrase(Add(article, "h2"), TitleOf(subject.catalogue, damage));
+    AddDiagnosis(article, subject, DiagnosedOf(subject.catalogue, damage));
+  }
+  if (all.size() > kArticles)
+    Add(main, "p", {},
+        fmt::format("csnake cycles lists {}.", Counted(all.size() - kArticles, "more permanent failure")));
+}
+
 void AddFooter(Node main, const Subject& subject, size_t left_out) {
   Node footer = Add(main, "footer");
   if (left_out > 0)
@@ -153,6 +165,7 @@ std::string ToHtml(const Subject& subject) {
     if (subject.verdict) AddSections(main, *subject.verdict);
   }
   for (const Finding& finding : findings) AddArticle(main, subject, finding);
+  if (subject.only.empty()) AddPermanentFailures(main, subject);
   AddFooter(main, subject, left_out);
   std::string text = ToText(document);
   // HTML has no such tag.

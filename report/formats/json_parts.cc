@@ -12,11 +12,13 @@
 #include "model/runs/activity.h"
 #include "model/runs/process_name.h"
 #include "model/trials/held_test.h"
+#include "report/formats/diagnosis_json.h"
 #include "report/internal/activity_phrase.h"
 #include "report/internal/characters.h"
 #include "report/internal/phrase.h"
 #include "report/text/condition.h"
 #include "report/text/production.h"
+#include "report/text/retry.h"
 #include "report/text/sustaining_loop.h"
 #include "report/text/tested.h"
 #include "report/text/trials.h"
@@ -119,7 +121,7 @@ Json SizeJson(const model::Catalogue& catalogue, const model::Confirmation& outa
 Json VulnerabilityFields(const model::Catalogue& catalogue, const model::Confirmation& outage) {
   const model::Condition& condition = outage.setup.condition;
   const model::Vulnerability found = outage.vulnerability.value_or(model::Vulnerability{});
-  Json json = outage.IsConditional() ? ConditionFields(catalogue, condition) : Json::object();
+  Json json = outage.BeginsUnderStress() ? ConditionFields(catalogue, condition) : Json::object();
   if (const auto terms = disturb::ProductionOf(outage)) json["production"] = ProductionJson(catalogue, outage, *terms);
   if (outage.IsNearCapacity()) json["near_capacity"] = true;
   if (outage.size) json["larger_size"] = SizeJson(catalogue, outage, *outage.size);
@@ -132,7 +134,7 @@ Json VulnerabilityFields(const model::Catalogue& catalogue, const model::Confirm
     json["other_conditions"].push_back(ConditionJson(catalogue, other));
   if (!outage.vulnerability) return json;
   if (found.knob == model::Vulnerability::Knob::kRate) {
-    if (outage.IsConditional() && condition.rate > 0) json["condition"]["rate_today"] = std::llround(found.today);
+    if (outage.BeginsUnderStress() && condition.rate > 0) json["condition"]["rate_today"] = std::llround(found.today);
     if (found.capacity > 0) json["capacity"] = found.capacity;
     json["heals_below"] = found.heals_below;
   }
@@ -274,7 +276,10 @@ Json SoakJson(const model::Catalogue& catalogue, const model::Confirmation& outa
                {"failures", RatesJson(catalogue, outage.failures)},
                {"work", RatesJson(catalogue, outage.work)},
                {"path", FunctionsJson(catalogue, outage.path)},
-               {"sustaining_loop", LoopJson(SustainingLoopOf(catalogue, outage))}};
+               {"sustaining_loop", LoopJson(SustainingLoopOf(catalogue, outage))},
+               {"outlasts_stress", outage.outlasts_stress},
+               {"diagnosis", DiagnosisJson(catalogue, DiagnosedOf(catalogue, outage))}};
+  if (const model::Rate* retry = RetryOf(catalogue, outage)) json["retry"] = FaultJson(catalogue, retry->fault);
   json.update(VulnerabilityFields(catalogue, outage));
   if (const auto& amplifier = outage.amplifier) {
     json["amplifier"] = FaultJson(catalogue, amplifier->fault);
@@ -292,7 +297,8 @@ Json DamageJson(const model::Catalogue& catalogue, std::span<const model::Damage
                       {"trigger", TriggerJson(one.trigger)},
                       {"why", one.why},
                       {"watched_ms", one.watched_ns / 1'000'000},
-                      {"log", LogJson(one.log)}});
+                      {"log", LogJson(one.log)},
+                      {"diagnosis", DiagnosisJson(catalogue, DiagnosedOf(catalogue, one))}});
     damage.back().update(ConditionFields(catalogue, one.setup.condition));
   }
   return damage;

@@ -21,6 +21,7 @@ struct Counts {
 
 std::string Details(const Subject& subject, const Finding& finding) {
   std::string text = ToPlain(finding.Text()) + "\n";
+  if (finding.diagnosed.diagnosis) text = ToPlain(TerminalText(finding.diagnosed) + "\n" + finding.AfterBrief()) + "\n";
   if (finding.outage) text += ToPlain(finding.account.systems + " " + finding.account.tipping_point) + "\n";
   if (finding.outage && !finding.cycle->edges.empty()) text += "Evidence from the tests:\n";
   for (const size_t index : finding.cycle->edges) {

@@ -66,13 +66,44 @@ std::string FaultList(std::string_view title, const std::vector<FaultInWords>& f
   return faults.size() > kListed ? text + fmt::format("  - and {} more\n", faults.size() - kListed) : text;
 }
 
+// Rounds are lists and no tables, because a `|` in a log line would end a cell even inside code.
+std::string DiagnosisMarkdown(const Diagnosed& diagnosed) {
+  std::string text;
+  for (const auto& [label, sentence] : diagnosed.brief.Labelled())
+    text += fmt::format("**{}:** {}\n\n", label, ToMarkdown(sentence));
+  for (const Diagnosed::Round& round : diagnosed.Rounds(false)) {
+    text += ToMarkdown(round.title) + ":\n\n";
+    for (const Diagnosed::Row& row : round.rows)
+      text += fmt::format("- {}{}\n", ToMarkdown(row.time + " " + row.node + " " + row.words),
+                          row.mark.empty() ? "" : " **(" + row.mark + ")**");
+    text += "\n";
+  }
+  for (const Diagnosed::List& list : diagnosed.Lists()) {
+    text += list.title + ":\n\n";
+    for (const std::string& item : list.items) text += "- " + ToMarkdown(item) + "\n";
+    text += "\n";
+  }
+  return text;
+}
+
+std::string PermanentFailuresMarkdown(const Subject& subject) {
+  const std::vector<model::Damage>& all = subject.findings.damage;
+  std::string text;
+  for (const model::Damage& damage : std::span(all).first(std::min(kToldWhole, all.size())))
+    text += fmt::format("\n### {}\n\n{}", ToMarkdown(TitleOf(subject.catalogue, damage)),
+                        DiagnosisMarkdown(DiagnosedOf(subject.catalogue, damage)));
+  if (all.size() <= kToldWhole) return text;
+  return text + fmt::format("`csnake cycles` lists {}.\n", Counted(all.size() - kToldWhole, "more permanent failure"));
+}
+
 std::string OutageList(const model::Confirmation& outage, const Account& account) {
   constexpr size_t kLogColumns = 200, kLogLines = 30;
   std::string text;
   if (outage.prevented_by.empty())
     text = FaultList("These keep occurring", account.failures) + FaultList("The extra work", account.work);
-  if (!outage.log.empty()) text += "- Its logs repeat:\n";
-  for (const model::LogLine& line : model::MostTelling(outage.log, kLogLines))
+  const auto log = model::MostTelling(outage.log, TellsLog(outage.diagnosis.get()) ? 0 : kLogLines);
+  if (!log.empty()) text += "- Its logs repeat:\n";
+  for (const model::LogLine& line : log)
     text += fmt::format("  - {} ({}/s)\n", ToMarkdown(Code(line.text, kLogColumns)), FormatRate(line.per_second));
   text += "- " + ToMarkdown(account.systems) + "\n";
   if (!account.tipping_point.empty()) text += "- " + ToMarkdown(account.tipping_point) + "\n";
@@ -90,7 +121,11 @@ std::string StatusText(const Judged& judged) {
 }
 
 std::string Body(const Subject& subject, const Finding& finding) {
-  std::string text = ToMarkdown(finding.Text()) + "\n\n";
+  std::string text = finding.outage ? DiagnosisMarkdown(finding.diagnosed) : "";
+  if (const std::string rest = finding.AfterBrief(); !rest.empty())
+    text += ToMarkdown(rest) + "\n\n";
+  else
+    text += "Evidence from soak trials:\n\n";
   if (finding.outage) text += OutageList(*finding.outage, finding.account) + "\n";
   if (finding.outage && !finding.cycle->edges.empty()) text += "Evidence from the tests:\n\n";
   if (!finding.cycle->edges.empty())
@@ -153,6 +188,7 @@ std::string ToSummary(const Subject& subject) {
     text += fmt::format("- {}: {} {}{}\n", judged->status == Status::kFixed ? "Fixed" : "Not checked",
                         ToMarkdown(Code(id)), PlainToMarkdown(ToPlain(judged->story)),
                         judged->reason.empty() ? "" : "; " + PlainToMarkdown(judged->reason));
+  if (subject.only.empty()) text += PermanentFailuresMarkdown(subject);
   return subject.LeadsWithVerdict()
              ? text
              : text + "\n### What a gate would say now\n\n" + PlainToMarkdown(subject.verdict->sentence) + "\n\n" +
@@ -164,8 +200,11 @@ std::string ToIssue(const Subject& subject) {
   if (findings.empty()) return subject.checked() ? "" : ToSummary(subject);
   const Finding& finding = findings.front();
   const std::string trust =
-      finding.confirmed() ? "CSnake reproduced this outage: nothing is injected after the trigger, and the "
-                            "system stays down."
+      finding.confirmed() && finding.outage->BeginsUnderStress()
+          ? "CSnake reproduced this outage. The stress above helped to start it, and the system stayed down after "
+            "the stress was lifted."
+      : finding.confirmed() ? "CSnake reproduced this outage: nothing is injected after the trigger, and the "
+                              "system stays down."
       : finding.conditional()
           ? "CSnake reproduced this outage under the stress setting above, and not as the soak is "
             "configured."

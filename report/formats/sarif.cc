@@ -6,12 +6,18 @@
 #include <cstdint>
 #include <nlohmann/json.hpp>
 
+#include "gate/match/story.h"
 #include "model/ids.h"
+#include "report/formats/diagnosis_json.h"
 #include "report/formats/formats.h"
+#include "report/formats/json_parts.h"
 #include "report/formats/verdict_json.h"
 #include "report/internal/characters.h"
+#include "report/internal/diagnosis_phrase.h"
 #include "report/internal/phrase.h"
 #include "report/text/condition.h"
+#include "report/text/judgement.h"
+#include "report/text/retry.h"
 #include "report/text/story.h"
 
 namespace csnake::report {
@@ -73,6 +79,54 @@ Json PhysicalLocation(const Subject& subject, const Place& place, const model::S
   return location;
 }
 
+// A frame has a place in a file only where the project has that file.
+Json FrameLocation(const Subject& subject, const model::Frame& frame, const std::string& message) {
+  Json location = {{"message", Message(ToPlain(message))}};
+  const model::Site site = SiteAt(frame);
+  if (frame.line > 0 && subject.sources.contains(frame.file))
+    location["physicalLocation"] = PhysicalLocation(subject, {frame.file, frame.line}, &site);
+  if (!frame.function.empty())
+    location["logicalLocations"] =
+        Json::array({Json{{"fullyQualifiedName", CleanText(frame.function)}, {"kind", "function"}}});
+  return location;
+}
+
+Json StackOfFrames(const Subject& subject, const model::Stack& stack, const std::string& message) {
+  const auto frame_json = [&](const model::Frame& frame) -> Json {
+    return {{"location", FrameLocation(subject, frame, FramePhrase(frame))}, {"module", CleanText(frame.module)}};
+  };
+  return {{"message", Message(ToPlain(message))}, {"frames", ArrayOf(stack, frame_json)}};
+}
+
+Json RoundFlow(const Subject& subject, const model::Diagnosis& diagnosis, bool is_failing) {
+  Json locations = Json::array();
+  for (const model::Step& step : is_failing ? diagnosis.failing : diagnosis.healthy) {
+    const std::string mark = is_failing ? MarkOf(diagnosis, locations.size()) : "";
+    const std::string words = Capital(NodePhrase(step.node)) + " " + StepAsWritten(step) +
+                              (mark.empty() ? "." : " (the round " + mark + ").");
+    Json one = {{"location", FrameLocation(subject, step.stack.empty() ? model::Frame() : step.stack.front(), words)},
+                {"executionOrder", locations.size() + 1},
+                {"importance", mark.empty() ? "important" : "essential"}};
+    if (!step.stack.empty()) one["stack"] = StackOfFrames(subject, step.stack, "The stack of this step.");
+    locations.push_back(std::move(one));
+  }
+  return {{"message", Message(is_failing ? "The failing round (observed)." : "A healthy round (observed).")},
+          {"threadFlows", Json::array({Json{{"locations", std::move(locations)}}})}};
+}
+
+// The rounds become code flows, and the named functions become stacks.
+void AddDiagnosisTo(Json& result, const Subject& subject, const Diagnosed& diagnosed) {
+  result["properties"]["sentences"] = BriefJson(diagnosed.brief);
+  if (!diagnosed.diagnosis) return;
+  const model::Diagnosis& diagnosis = *diagnosed.diagnosis;
+  result["properties"]["diagnosis"] = DiagnosisJson(subject.catalogue, diagnosed);
+  if (!diagnosis.failing.empty()) result["codeFlows"].push_back(RoundFlow(subject, diagnosis, true));
+  if (!diagnosis.healthy.empty()) result["codeFlows"].push_back(RoundFlow(subject, diagnosis, false));
+  for (const model::NamedFunction& function : diagnosis.functions)
+    if (!function.stack.empty())
+      result["stacks"].push_back(StackOfFrames(subject, function.stack, NamedPhrase(function) + " (observed)."));
+}
+
 // The steps of a code flow.
 class Flow {
  public:
@@ -119,6 +173,8 @@ Flow OutageFlow(const Subject& subject, const model::Confirmation& outage) {
     const bool is_line = i == 0 && !outage.prevented_by.empty();
     flow.Add(faults[i],
              step.who + " " + step.does + (is_line ? "; the outage needs this." : ", and this does not end."));
+    if (const model::Rate* retry = is_line ? RetryOf(subject.catalogue, outage) : nullptr)
+      flow.Add(retry->fault, Capital(RetryPhrase(subject.catalogue, *retry)) + " repeats the work.");
     for (size_t call = 1; is_line && call < outage.path.size(); ++call) flow.AddCall(outage.path[call]);
   }
   return flow;
@@ -196,11 +252,39 @@ Json Result(const Subject& subject, const Finding& finding) {
       {"properties",
        {{"repeat", "csnake repro " + finding.cycle->fingerprint}, {"verdict", model::ToName(finding.cycle->verdict)}}}};
   if (Json flows = CodeFlows(subject, finding); !flows.empty()) result["codeFlows"] = std::move(flows);
+  if (finding.outage) {
+    AddDiagnosisTo(result, subject, finding.diagnosed);
+    if (const model::Rate* retry = RetryOf(subject.catalogue, *finding.outage)) {
+      const model::Site& line = *subject.catalogue.Find(retry->fault.site);
+      result["relatedLocations"].push_back(
+          {{"physicalLocation",
+            PhysicalLocation(subject, {line.file, std::max(1, line.line), std::max(1, line.column)}, &line)},
+           {"message", Message(ToPlain(finding.diagnosed.brief.fix))}});
+    }
+  }
   if (!subject.judged.empty()) AddJudged(result, finding.judged ? *finding.judged : Judged{});
   return result;
 }
 
-// These have no line of source, so they stand at the first line of csnake.yml.
+// By their ids, which only the gate gives them.
+std::map<std::string, model::Damage> PermanentFailuresOf(const Subject& subject) {
+  const auto stories = gate::StoriesOf(subject.catalogue, subject.findings, kWording);
+  size_t story = subject.findings.clusters.size();
+  std::map<std::string, model::Damage> by_id;
+  for (model::Damage& damage : gate::DamageOf(subject.findings))
+    by_id.emplace(stories.at(story++).id, std::move(damage));
+  return by_id;
+}
+
+void ExplainPermanentFailure(Json& result, const Subject& subject, const model::Damage& damage) {
+  const Diagnosed diagnosed = DiagnosedOf(subject.catalogue, damage);
+  AddDiagnosisTo(result, subject, diagnosed);
+  if (diagnosed.diagnosis) result["message"] = Message(ToPlain(diagnosed.brief.Paragraph()));
+  if (const auto place = PlaceOfDiagnosis(subject, diagnosed))
+    result["locations"][0]["physicalLocation"] = PhysicalLocation(subject, *place, nullptr);
+}
+
+// Without a line of source from a diagnosis, these stand at the first line of csnake.yml.
 void AddResultsOfBuild(const Subject& subject, const GateResult& verdict, Json& results) {
   const auto add = [&](RuleIndex rule, bool fails, const std::string& id, const std::string& words) {
     results.push_back(
@@ -213,8 +297,13 @@ void AddResultsOfBuild(const Subject& subject, const GateResult& verdict, Json& 
          {"partialFingerprints", {{"csnakeStory/v1", id}}},
          {"baselineState", "new"}});
   };
-  for (const StayedDown& one : verdict.stayed_down)
-    if (one.is_new) add(kDamage, one.fails, one.damage, one.words);
+  const auto failures = PermanentFailuresOf(subject);
+  for (const StayedDown& one : verdict.stayed_down) {
+    if (!one.is_new) continue;
+    add(kDamage, one.fails, one.damage, one.words);
+    if (const auto found = failures.find(one.damage); found != failures.end())
+      ExplainPermanentFailure(results.back(), subject, found->second);
+  }
   for (const Violation& one : verdict.violations)
     add(kViolation, true, model::ToHex(model::Hash(one.Name())), one.words);
 }
@@ -252,7 +341,7 @@ std::string ToSarif(const Subject& subject) {
             "The message names the stress setting and its distance from today. Fix the sustaining loop, or keep the "
             "system below the level at which it heals. The property 'repeat' is the command that reproduces it."),
        Rule(kDamage, "PermanentFailure", "warning",
-            "A short trigger leaves lasting damage, such as a crash or a deadlock.",
+            "A short trigger causes a permanent failure, such as a crash or a deadlock.",
             "Fix it, or accept its id with 'csnake baseline accept'. It fails the build by default."),
        Rule(kViolation, "BoundOrGuard", "error",
             "An event exceeds a bound on its recovery, or the outage of a guard is back.",

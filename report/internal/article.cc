@@ -10,6 +10,7 @@
 #include "report/internal/phrase.h"
 #include "report/text/condition.h"
 #include "report/text/levels.h"
+#include "report/text/retry.h"
 #include "report/text/story.h"
 #include "report/text/timeline.h"
 
@@ -26,16 +27,7 @@ void AddSource(Node parent, const Subject& subject, const model::Fault& fault, c
   AddPhrase(caption, " " + step.does);
   Add(caption, "div", {{"class", "dim"}}, step.place);
   if (model::IsActivity(fault)) return;  // It has no line of source.
-  const Excerpt excerpt = site ? ExcerptOf(subject, *site, kContext) : Excerpt{};
-  Node code = Add(Add(figure, "pre"), "code");
-  const auto add = [&](int number, std::string_view text) {
-    Node line = Add(code, "span", {{"class", site && number == site->line ? "hit" : "line"}});
-    Add(line, "i", {}, fmt::format("{}", number));
-    AddText(line, text);
-  };
-  int number = excerpt.first_line;
-  for (const std::string& line : excerpt.lines) add(number++, line);
-  if (excerpt.lines.empty() && site) add(site->line, site->text);
+  if (site) AddExcerpt(figure, subject, *site);
 }
 
 void AddHop(Node parent, const Subject& subject, const Finding& finding, size_t number) {
@@ -79,7 +71,7 @@ void AddFaults(Node parent, const char* title, const std::vector<FaultInWords>& 
 }
 
 void AddLog(Node parent, const model::Confirmation& outage) {
-  if (outage.log.empty()) return;
+  if (outage.log.empty() || TellsLog(outage.diagnosis.get())) return;
   Add(parent, "h3", {}, "What its logs repeat while it is down");
   Node list = Add(parent, "ul");
   for (const model::LogLine& line : outage.log) {
@@ -122,6 +114,12 @@ void AddOutage(Node parent, const Subject& subject, const Finding& finding) {
     Node pair = Add(parent, "div", {{"class", "pair"}});
     for (const model::Fault& fault : LeadingFaults(outage))
       AddSource(pair, subject, fault, PersistingStepOf(subject.catalogue, fault));
+    if (const model::Rate* retry = RetryOf(subject.catalogue, outage);
+        retry && !std::ranges::contains(LeadingFaults(outage), retry->fault)) {
+      Step step = StepOf(subject.catalogue, retry->fault);
+      step.does = "repeats the work";
+      AddSource(pair, subject, retry->fault, step);
+    }
   }
   AddLog(parent, outage);
   Add(parent, "h3", {}, "Evidence from soak trials");
@@ -148,6 +146,19 @@ void AddDecision(Node parent, const Judged& judged) {
 
 }  // namespace
 
+void AddExcerpt(Node parent, const Subject& subject, const model::Site& site) {
+  const Excerpt excerpt = ExcerptOf(subject, site, kContext);
+  Node code = Add(Add(parent, "pre"), "code");
+  const auto add = [&](int number, std::string_view text) {
+    Node line = Add(code, "span", {{"class", number == site.line ? "hit" : "line"}});
+    Add(line, "i", {}, fmt::format("{}", number));
+    AddText(line, text);
+  };
+  int number = excerpt.first_line;
+  for (const std::string& line : excerpt.lines) add(number++, line);
+  if (excerpt.lines.empty()) add(site.line, site.text);
+}
+
 void AddBadges(Node parent, const Finding& finding) {
   Node badges = Add(parent, "div", {{"class", "badges"}});
   const std::string_view verdict = model::ToName(finding.cycle->verdict);
@@ -161,7 +172,11 @@ void AddArticle(Node main, const Subject& subject, const Finding& finding) {
   Node article = Add(main, "article", {{"id", finding.anchor}});
   AddBadges(article, finding);
   AddPhrase(Add(article, "h2"), finding.title);
-  if (finding.conditional())
+  if (finding.outage) AddDiagnosis(article, subject, finding.diagnosed);
+  if (finding.diagnosed.diagnosis) {
+    if (const std::string rest = finding.AfterBrief(); !rest.empty()) AddPhrase(Add(article, "p"), rest);
+    if (finding.conditional()) AddVulnerability(article, subject, finding);
+  } else if (finding.conditional())
     AddCondition(article, subject, finding);
   else
     AddPhrase(Add(article, "p"), finding.sentence);

@@ -105,7 +105,7 @@ double DrawCourse(Node svg, double y, const Subject& subject, const model::Confi
   const double name = std::min(trigger.begin, kLeft + kWidth - 250);
   DrawText(svg, name, y + 10, "cs-mark",
            fmt::format("trigger, {}; {}", FormatSpan((course.trigger_end - course.trigger_begin) * course.window_ns),
-                       outage.IsConditional() ? "the stress stays" : "then nothing is injected"));
+                       outage.BeginsUnderStress() ? "the stress stays" : "then nothing is injected"));
   y += 18;
   Add(svg, "rect",
       {{"class", "cs-band"},

@@ -28,6 +28,11 @@ p code,li code,dd code{background:var(--soft);border-radius:4px;padding:.12em .3
 .survival .recovered{background:#2da44e26}
 .survival .unconfirmed{background:#d4a72c40}
 .survival .failed{background:#e5484d40;font-weight:600}
+.round{border-collapse:collapse;width:100%;font-size:14px}
+.round th,.round td{padding:3px 14px 3px 8px;text-align:left;vertical-align:top;white-space:nowrap;border-bottom:1px solid var(--line)}
+.round td:last-child{width:100%;white-space:normal;overflow-wrap:anywhere}
+.round .marked{background:var(--tint)}
+.round strong{color:var(--accent)}
 .small{font-size:14px}
 .badges{display:flex;flex-wrap:wrap;gap:8px;align-items:center;font-size:13px;color:var(--dim)}
 .badge{border:1px solid var(--line);border-radius:99px;padding:1px 11px;font-weight:600}

@@ -88,6 +88,11 @@ std::string Words(std::string_view text) {
 
 std::string Code(std::string_view text, size_t columns) { return "`" + Shorten(Words(text), columns) + "`"; }
 
+std::string Capital(std::string text) {
+  if (!text.empty()) text.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(text.front())));
+  return text;
+}
+
 std::string CalledIn(std::string_view text) {
   if (text.starts_with("::")) text.remove_prefix(2);
   const size_t end = text.find('(');

@@ -16,6 +16,8 @@ std::string Words(std::string_view text);
 std::string Code(std::string_view text, size_t columns = 60);
 // Without the backquotes.
 std::string ToPlain(std::string_view phrase);
+// For the beginning of a sentence. A phrase that begins with code stays as it is.
+std::string Capital(std::string text);
 
 // "fsync" of "fsync(fd)" and "::fsync(fd)". Empty when the text is no call.
 std::string CalledIn(std::string_view text);

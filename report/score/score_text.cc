@@ -75,7 +75,7 @@ std::string ConditionLine(const ScoredOutage& outage) {
   std::vector<std::string> parts;
   if (const auto today = CostToday(outage); condition.slowed)
     parts.push_back(fmt::format(
-        "{}{}, cost {}, today {}", outage.slowed, outage.loops_named.empty() ? "" : ", the loop of its cycle",
+        "{}{}, stress {}, today {}", outage.slowed, outage.loops_named.empty() ? "" : ", the loop of its cycle",
         FormatCost(static_cast<double>(condition.cost_ns)), today ? FormatCost(*today) : "not timed"));
   if (condition.rate > 0) parts.push_back(fmt::format("rate {}", condition.rate));
   if (!condition.scales.empty()) parts.push_back(report::ScalesText(condition.scales));
@@ -111,7 +111,7 @@ std::optional<double> MedianOf(const std::vector<int>& sorted) {
 
 std::string OutageLine(const ScoredOutage& outage) {
   return fmt::format(
-      "outage    {}; first line: {}{}; counts for {}{}; {}, {} knock-outs\n", outage.trigger,
+      "outage    {}; first line: {}{}; counts for {}{}; {}, {} ablations\n", outage.trigger,
       outage.first_line.empty() ? "none" : outage.first_line, outage.leads_with_limit ? ", a planted limit" : "",
       outage.entries.empty() ? "no known cycle" : fmt::format("{}", fmt::join(outage.entries, ", ")),
       outage.decoy_alone ? "; names a DECOY alone" : "", model::ToName(outage.explanation), outage.knock_outs);

@@ -45,7 +45,7 @@ class Follower {
       : catalogue_(catalogue), findings_(findings), search_(search), entry_(entry) {}
 
   Miss Furthest() const {
-    Miss furthest{Stage::kNoCost, "its loop got no cost yet"};
+    Miss furthest{Stage::kNoCost, "its loop got no stress yet"};
     const Trial* hardest = nullptr;
     for (const Trial& trial : search_.trials) {
       std::optional<Miss> miss = StageOf(trial);
@@ -98,7 +98,7 @@ class Follower {
     return fmt::format("no soak reaches {}", fmt::join(labels, ", "));
   }
 
-  // "at a cost of 1.6 ms after 8.0 s of delay in ...".
+  // "under a stress of 1.6 ms after 8.0 s of delay in ...".
   std::string Where(const Trial& trial) const {
     const model::Condition& condition = trial.setup.condition;
     const auto name = [&](const Fault& fault) { return report::Describe(catalogue_, fault); };
@@ -106,7 +106,7 @@ class Follower {
     if (condition.rate > 0) text = fmt::format("at the rate {} {}", condition.rate, text);
     if (!condition.scales.empty()) text = fmt::format("with {} {}", report::ScalesText(condition.scales), text);
     if (!condition.slowed) return text;
-    return fmt::format("at a cost of {}{} {}", FormatCost(static_cast<double>(condition.cost_ns)),
+    return fmt::format("under a stress of {}{} {}", FormatCost(static_cast<double>(condition.cost_ns)),
                        IsLoop(condition.slowed) ? "" : " of " + name(*condition.slowed), text);
   }
 
@@ -130,10 +130,11 @@ class Follower {
 
   static Miss Probed(const Trial& trial) {
     if (!trial.borne || trial.outcome == Outcome::kNotMade)
-      return {Stage::kNoCost, "the cost that its loop bears was not found: " + trial.note};
+      return {Stage::kNoCost, "the capacity of its loop was not found: " + trial.note};
     const int64_t cost_ns = std::max(trial.borne->cost_ns, trial.setup.condition.cost_ns);
-    return {Stage::kNoStall, fmt::format("its loop bears a cost of {} (bound: {}), and had no trigger under it yet",
-                                         FormatCost(static_cast<double>(cost_ns)), model::ToName(trial.borne->bound))};
+    return {Stage::kNoStall,
+            fmt::format("its loop sustains a stress of {} (bound: {}), and had no trigger under it yet",
+                        FormatCost(static_cast<double>(cost_ns)), model::ToName(trial.borne->bound))};
   }
 
   Miss Stayed(const Trial& trial) const {
@@ -141,14 +142,14 @@ class Follower {
     for (const model::Confirmation& outage : findings_.confirmations) {
       if (outage.setup == trial.setup)
         return {Stage::kOtherLines, stayed + (outage.explanation == model::Explanation::kOpen
-                                                  ? "; that is confirmed, and its knock-outs are still to be made"
+                                                  ? "; that is confirmed, and its ablations are still to be made"
                                                   : "; that is confirmed, but the finding names other lines")};
       if (std::ranges::count(outage.other_conditions, trial.setup.condition) > 0 && !trial.setup.condition.IsNone())
         return {Stage::kUnconfirmed, stayed + "; that was not repeated, as another finding has the same failures"};
     }
     for (const model::Damage& damage : findings_.damage)
       if (damage.setup == trial.setup && SameButLength(damage.trigger, trial.trigger))
-        return {Stage::kDamage, stayed + "; that is damage: " + damage.why};
+        return {Stage::kDamage, stayed + "; that is a permanent failure: " + damage.why};
     return Undecided(trial, stayed);
   }
 

@@ -4,7 +4,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <cctype>
 #include <cstddef>
 #include <optional>
 #include <ranges>
@@ -18,6 +17,7 @@
 #include "report/internal/outage_phrase.h"
 #include "report/internal/phrase.h"
 #include "report/internal/vulnerability_phrase.h"
+#include "report/text/brief.h"
 #include "report/text/condition.h"
 #include "report/text/outage.h"
 #include "report/text/production.h"
@@ -31,11 +31,6 @@ using model::Catalogue;
 using model::Confirmation;
 
 constexpr size_t kNamed = 3;  // Functions in one sentence.
-
-std::string Capital(std::string text) {
-  if (!text.empty()) text.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(text.front())));
-  return text;
-}
 
 // "a", "a and b", "a, b and c", "a, b, c and 2 other functions".
 std::string Enumerate(std::vector<std::string> names) {
@@ -282,10 +277,14 @@ std::string StuckServer(const Catalogue& catalogue, const std::string& unready,
 }
 
 std::string Account::Paragraph() const {
+  if (!brief.empty()) return brief + (healing.empty() ? "" : " " + healing);
   return symptom + " " + cause + (round.empty() ? "" : " " + round) + (healing.empty() ? "" : " " + healing);
 }
 
-std::string Account::Whole() const { return (condition.empty() ? "" : condition + " ") + title + ". " + Paragraph(); }
+std::string Account::Whole() const {
+  if (!brief.empty()) return Paragraph() + (condition.empty() ? "" : " " + condition);
+  return (condition.empty() ? "" : condition + " ") + title + ". " + Paragraph();
+}
 
 Account AccountOf(const Catalogue& catalogue, const Confirmation& outage) {
   Account account{.title = Title(catalogue, outage, false),
@@ -305,7 +304,14 @@ Account AccountOf(const Catalogue& catalogue, const Confirmation& outage) {
   if (const std::string stuck = StuckServer(catalogue, outage.unready, outage.stopped); !stuck.empty())
     account.symptom += " " + stuck;
   if (outage.amplifier) account.cause += " " + Amplification(catalogue, outage, *outage.amplifier);
+  if (outage.diagnosis) account.brief = BriefOf(catalogue, outage).Paragraph();
   return account;
+}
+
+std::string TitleOf(const Catalogue& catalogue, const Confirmation& outage) { return Title(catalogue, outage, false); }
+
+std::string TitleOf(const Catalogue& catalogue, const model::Damage& damage) {
+  return "Permanent failure after " + TriggerPhrase(catalogue, damage.trigger, true);
 }
 
 std::string WordsOf(const Catalogue& catalogue, const model::Damage& damage) {

@@ -43,15 +43,19 @@ struct Account {
   std::vector<FaultInWords> work = {};
   std::vector<std::string> other_triggers = {};
   std::vector<std::string> other_conditions = {};  // "`Log::Flush` (src/log.cc:80) 3 ms slower"
+  std::string brief = {};                          // With a diagnosis: the sentences of brief.h. Otherwise empty.
 
-  std::string Paragraph() const;  // Symptom, cause, round and healing.
-  std::string Whole() const;      // Condition, title and paragraph.
+  std::string Paragraph() const;  // The brief, or else symptom, cause and round; then healing.
+  std::string Whole() const;      // Condition, title and paragraph. A brief comes first, and needs no title.
 };
 
 Account AccountOf(const model::Catalogue& catalogue, const model::Confirmation& outage);
+std::string TitleOf(const model::Catalogue& catalogue, const model::Confirmation& outage);  // Account::title.
 
 // "After a stall of 2.0 s in `Broker::Append` (src/broker.cc:40), soak writers does not come back (3 of 3 trials): ...".
 std::string WordsOf(const model::Catalogue& catalogue, const model::Damage& damage);
+// "Permanent failure after the event `crash a`".
+std::string TitleOf(const model::Catalogue& catalogue, const model::Damage& damage);
 
 // What a picture of the outage shows: the line to repair and the main work; without such a line, all that persists.
 std::vector<model::Fault> LeadingFaults(const model::Confirmation& outage);

@@ -32,7 +32,7 @@ constexpr size_t kMargin = 3;      // Half a label of a length, on both sides of
 std::string Trigger(int64_t length_ns) { return length_ns > 0 ? FormatSpan(length_ns) : "the event"; }
 
 std::string LevelName(const Vulnerability& found, double level) {
-  return level > 0 ? FormatLevel(found, level) : "today's cost";
+  return level > 0 ? FormatLevel(found, level) : "no stress";
 }
 
 std::string DescribeLevel(const Vulnerability& found, double level) {
@@ -123,7 +123,7 @@ std::string TitleOfLevels(const model::Catalogue& catalogue, const model::Confir
   if (const auto& scales = outage.setup.condition.scales; !slowed && !scales.empty())
     return "Value of {" + scales.begin()->first + "} against the length of the trigger";
   const bool timed = outage.vulnerability && outage.vulnerability->today > 0;
-  const std::string what = slowed ? fmt::format("{} of {}", timed ? "Cost" : "Injected latency",
+  const std::string what = slowed ? fmt::format("{} of {}", timed ? "Duration" : "Injected latency",
                                                 ToPlain(Code(StepOf(catalogue, *slowed).who, kNameMost)))
                                   : "Rate";
   return what + " against the length of the trigger";

@@ -27,7 +27,7 @@ const model::Vulnerability* PicturedOf(const model::Confirmation& outage);
 
 std::set<int64_t, std::greater<>> TriedLengths(const model::Vulnerability& found);
 
-// "Cost of Broker::Append against the length of the trigger".
+// "Duration of Broker::Append against the length of the trigger".
 std::string TitleOfLevels(const model::Catalogue& catalogue, const model::Confirmation& outage);
 // All that the picture shows, in sentences.
 std::string DescribeLevels(const model::Vulnerability& found);

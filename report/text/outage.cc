@@ -8,11 +8,13 @@
 
 #include "model/runs/activity.h"
 #include "model/runs/process_name.h"
+#include "model/trials/cause.h"
 #include "model/trials/log_lines.h"
 #include "report/internal/activity_phrase.h"
 #include "report/internal/outage_phrase.h"
 #include "report/internal/phrase.h"
 #include "report/text/account.h"
+#include "report/text/brief.h"
 #include "report/text/condition.h"
 #include "report/text/levels.h"
 #include "report/text/log_text.h"
@@ -89,11 +91,17 @@ std::string Tell(const model::Catalogue& catalogue, const model::Confirmation& o
   const size_t most = telling.whole ? SIZE_MAX : kListed;
   const bool has_line = !outage.prevented_by.empty();
   std::string text = telling.heading + (account.condition.empty() ? "" : account.condition + "\n\n  ");
-  text += fmt::format("{}\n{}\n  {} {}\n", account.title, telling.source, account.symptom, account.cause);
+  // The diagnosis stands above this text, and says better what the symptom and the repeated log lines say.
+  const bool is_diagnosed = HasShape(outage.diagnosis.get()) && !telling.whole;
+  text += account.title + "\n" + telling.source;
+  if (!is_diagnosed)
+    text += fmt::format("\n  {} {}\n", account.symptom, account.cause);
+  else if (model::CauseOf(outage) || outage.explanation == model::Explanation::kOpen)
+    text += "\n  " + account.cause + "\n";
   if (has_line) text += "  " + account.round + "\n";
   if (!has_line || telling.whole)
     text += List("These keep occurring:", account.failures, most) + List("The extra work:", account.work, most);
-  text += Log(outage, telling.whole);
+  if (telling.whole || !TellsLog(outage.diagnosis.get())) text += Log(outage, telling.whole);
   text += fmt::format("\n  {}{}{}\n", account.systems, account.tipping_point.empty() ? "" : " ", account.tipping_point);
   text += Timeline(catalogue, outage, width, telling.whole);
   if (!account.healing.empty()) text += "\n  " + account.healing + "\n";

@@ -1,12 +1,15 @@
 #include "report/text/subject.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+#include <set>
 
+#include "model/trials/cause.h"
 #include "report/internal/phrase.h"
 #include "report/text/tested.h"
 
@@ -31,6 +34,7 @@ Finding FindingOf(const Subject& subject, const model::Cluster& cluster) {
     finding.judged = &found->second;
   if (finding.outage) {
     finding.account = AccountOf(subject.catalogue, *finding.outage);
+    finding.diagnosed = DiagnosedOf(subject.catalogue, *finding.outage);
     finding.title = finding.account.headline;
     finding.sentence = finding.conditional() ? finding.account.Whole() : finding.account.Paragraph();
   } else if (!finding.cycle->edges.empty()) {
@@ -52,6 +56,14 @@ std::string Finding::Text() const {
   std::string text = sentence;
   for (const std::string& test : tests) text += " " + test;
   return text;
+}
+
+std::string Finding::AfterBrief() const {
+  if (!diagnosed.diagnosis) return Text();
+  std::vector parts = {account.condition, account.healing};
+  if (model::CauseOf(*outage)) parts.insert(parts.begin() + 1, {account.title + ".", account.cause, account.round});
+  std::erase(parts, "");
+  return fmt::format("{}", fmt::join(parts, " "));
 }
 
 std::string Finding::Message() const { return conditional() ? Text() : title + ". " + Text(); }
@@ -104,14 +116,16 @@ std::map<std::string, std::string> ReadSources(const Subject& subject, const std
   std::error_code error;
   const fs::path top = fs::canonical(root, error);
   if (error) return sources;
-  for (const model::Fault& fault : FaultsShown(subject)) {
-    const model::Site* site = subject.catalogue.Find(fault.site);
-    if (!site || sources.contains(site->file)) continue;
-    const fs::path path = fs::canonical(top / site->file, error);
+  std::set<std::string> files;
+  for (const model::Fault& fault : FaultsShown(subject))
+    if (const model::Site* site = subject.catalogue.Find(fault.site)) files.insert(site->file);
+  for (const model::Frame* frame : FramesWithSource(subject.findings)) files.insert(frame->file);
+  for (const std::string& file : files) {
+    const fs::path path = fs::canonical(top / file, error);
     if (error || std::ranges::mismatch(top, path).in1 != top.end()) continue;
     if (!fs::is_regular_file(path, error) || fs::file_size(path, error) > kFileMost) continue;
     std::ifstream in(path, std::ios::binary);
-    sources[site->file] = {std::istreambuf_iterator<char>(in), {}};
+    sources[file] = {std::istreambuf_iterator<char>(in), {}};
   }
   return sources;
 }

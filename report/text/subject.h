@@ -13,6 +13,7 @@
 #include "model/code/site.h"
 #include "model/findings/cycle.h"
 #include "report/text/account.h"
+#include "report/text/diagnosis.h"
 #include "report/text/judged.h"
 #include "report/text/verdict.h"
 
@@ -55,13 +56,15 @@ struct Finding {
   std::string title = {};               // Account::headline, or "`EditLog::FlushLoop` may keep itself slow".
   std::string sentence = {};            // What happened in a soak trial, or what may happen.
   Account account = {};                 // Of `outage`.
+  Diagnosed diagnosed = {};             // Of `outage`.
   std::vector<std::string> tests = {};  // Without an outage: what soak trials tried (tested.h).
   std::string anchor = {};              // Its id, with a number behind it where an earlier finding has the same.
 
   bool conditional() const { return outage != nullptr && outage->IsConditional(); }
   bool confirmed() const { return outage != nullptr && !conditional(); }
-  std::string Text() const;     // The sentence, and the tests behind it.
-  std::string Message() const;  // The same for a format that has no place for a title.
+  std::string Text() const;        // The sentence, and the tests behind it.
+  std::string Message() const;     // The same for a format that has no place for a title.
+  std::string AfterBrief() const;  // The part of Text() that `diagnosed` does not say. It may be empty.
   // For programs that know only good and bad: it fails the build or, when no gate has looked, it is confirmed.
   bool fails() const { return judged ? judged->fails : confirmed(); }
 };
@@ -73,7 +76,7 @@ std::vector<std::pair<std::string, const Judged*>> GoneOf(const Subject& subject
 // Every fault that a report of these findings shows, each once.
 std::vector<model::Fault> FaultsShown(const Subject& subject);
 
-// The source files of those faults, for Subject::sources: regular files below `root` alone,
+// The source files of those faults and of the frames of diagnoses, for Subject::sources: regular files below `root` alone,
 // whatever the catalogue says.
 std::map<std::string, std::string> ReadSources(const Subject& subject, const std::string& root);
 

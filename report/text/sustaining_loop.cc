@@ -20,6 +20,7 @@
 #include "report/text/condition.h"
 #include "report/text/log_text.h"
 #include "report/text/outage.h"
+#include "report/text/retry.h"
 #include "report/text/timeline.h"
 
 namespace csnake::report {
@@ -49,19 +50,28 @@ class LoopFinder {
 
   SustainingLoop Find() const {
     const std::optional<model::Fault> failure = Failure();
-    const auto [slow, repeated] = Work(failure);
+    auto [slow, repeated] = Work(failure);
     SustainingLoop loop{.nodes = {TriggerNode()}};
-    if (outage_.IsConditional()) loop.stress = NameOf(catalogue_, outage_.setup.condition);
+    if (outage_.BeginsUnderStress())
+      loop.stress =
+          NameOf(catalogue_, outage_.setup.condition) + (outage_.outlasts_stress ? ", but the outage outlasts it" : "");
     if (slow) loop.nodes.push_back(SlowNode(*slow));
     if (failure)
       loop.nodes.push_back(FailureNode(*failure));
     else if (!outage_.log.empty())
       loop.nodes.push_back(LogNode(model::MostTelling(outage_.log, 1).front()));
+    // The retry takes the place of the loop that it feeds, and comes before any other work.
+    const model::Rate* retry = failure == model::CauseOf(outage_) ? RetryOf(catalogue_, outage_) : nullptr;
+    if (retry != nullptr && retry->fault != slow) {
+      loop.nodes.push_back(NodeOf(Role::kRepeatedWork, model::IsError(retry->fault.kind) ? "retry" : "repeated work",
+                                  retry->fault, RateWords(retry->fault)));
+      if (repeated && Surrounds(*repeated, failure)) repeated.reset();
+    }
     if (repeated) loop.nodes.push_back(NodeOf(Role::kRepeatedWork, "repeated work", *repeated, RateWords(*repeated)));
-    const bool has_work = repeated || (slow && HasMoreWork(*slow));
+    const bool has_work = loop.nodes.back().role == Role::kRepeatedWork || (slow && HasMoreWork(*slow));
     const bool closes = has_work && (failure || !outage_.log.empty());
     if (!closes)
-      loop.nodes.push_back({Role::kSymptom, "symptom", "the outage", "", ToPlain(BriefOf(catalogue_, outage_).what)});
+      loop.nodes.push_back({Role::kSymptom, "symptom", "the outage", "", ToPlain(EffectSentence(catalogue_, outage_))});
     for (size_t from = 0; from + (closes ? 0 : 1) < loop.nodes.size(); ++from) {
       const size_t to = from + 1 < loop.nodes.size() ? from + 1 : 1;
       const std::string proof = Proof(loop.nodes[from], loop.nodes[to]);

@@ -1,5 +1,5 @@
 # Reports of sample findings, read by programs that we did not write.
-add_library(csnake_report_samples STATIC EXCLUDE_FROM_ALL samples.cc)
+add_library(csnake_report_samples STATIC EXCLUDE_FROM_ALL samples.cc diagnoses.cc)
 target_link_libraries(csnake_report_samples PUBLIC csnake::report PRIVATE csnake_options)
 add_executable(report_samples write_samples.cc)
 target_link_libraries(report_samples PRIVATE csnake_options csnake_report_samples)

@@ -4,6 +4,8 @@
 #include <array>
 #include <cmath>
 
+#include "tests/reports/diagnoses.h"
+
 namespace csnake::report {
 namespace {
 
@@ -322,6 +324,11 @@ std::vector<std::pair<std::string, Sample>> AllSamples() {
   samples.emplace_back("tested", PutToTheTest());
   samples.emplace_back("open", WithoutCause(model::Explanation::kOpen));
   samples.emplace_back("unexplained", WithoutCause(model::Explanation::kUnexplained));
+  samples.emplace_back("repeats", WithDiagnosis(Repeating()));
+  samples.emplace_back("waits", WithDiagnosis(Waiting()));
+  samples.emplace_back("overloaded", WithDiagnosis(Overloaded()));
+  samples.emplace_back("ended", WithDiagnosis(Ended()));
+  samples.emplace_back("diagnosis-hostile", WithDiagnosis(HostileDiagnosis()));
   return samples;
 }
 

@@ -42,7 +42,7 @@ csnake soak --as-configured --until-confirmed --budget 8m >said
 id=$(csnake cycles | awk '$2 == "confirmed" { print $1; exit }')
 [[ -n $id ]] || die "nothing is confirmed: $(<said)"
 csnake show "$id" >said
-[[ $(head -n 3 said) == "What:   Health falls from 5"*"When:"*nap*"Change:"* ]] || die "$(<said)"
+[[ $(head -n 3 said) == "What happened:"*nap*"health falls from 5"*"What keeps it going:"*"What ends it:"* ]] || die "$(<said)"
 grep -qE "[5-9][0-9] % of the load's requests were retries" said || die "the retries are not told: $(<said)"
 
 expect 0 "./repro.sh" csnake repro "$id" --bundle "$work/bug report"

@@ -6,6 +6,8 @@
 
 #include "model/findings/cycle.h"
 #include "report/explorer/api/answers.h"
+#include "report/explorer/api/frames.h"
+#include "report/formats/diagnosis_json.h"
 #include "report/formats/drawing.h"
 #include "report/formats/json.h"
 #include "report/formats/json_parts.h"
@@ -62,9 +64,26 @@ Value AccountValue(const report::Account& account) {
           {"work", list(account.work)}};
 }
 
-// `account`, and `picture` where levels were tried.
-Value OutageValue(const model::Catalogue& catalogue, const model::Confirmation& outage) {
-  Value json = {{"account", AccountValue(report::AccountOf(catalogue, outage))}};
+// `what`, `when` and `change` are older names, which the contract keeps.
+Value BriefValue(const model::Catalogue& catalogue, const model::Confirmation& outage) {
+  const report::Brief brief = report::BriefOf(catalogue, outage);
+  Value json = report::BriefJson(brief);
+  json.update({{"what", report::EffectSentence(catalogue, outage)},
+               {"when", report::TriggerSentence(catalogue, outage)},
+               {"change", brief.fix.empty() ? brief.sustains : brief.fix}});
+  return json;
+}
+
+// `account`, `brief`, the trials, and `picture` where levels were tried.
+Value OutageValue(const Snapshot& snapshot, const model::Confirmation& outage) {
+  const model::Catalogue& catalogue = snapshot.catalogue;
+  Value json = {{"account", AccountValue(report::AccountOf(catalogue, outage))},
+                {"brief", BriefValue(catalogue, outage)},
+                {"client_retries", report::ClientRetriesIn(outage, snapshot.trials)},
+                {"trials", Value::array()}};
+  for (const auto& trials :
+       {report::TrialsOf(outage, snapshot.trials), report::TrialsAtOtherStress(outage, snapshot.trials)})
+    for (const model::Trial* trial : trials) json["trials"].push_back(report::IdOf(*trial));
   if (const model::Vulnerability* levels = report::PicturedOf(outage))
     json["picture"] = {{"svg", report::ToLevelsSvg(catalogue, outage)},
                        {"text", report::TitleOfLevels(catalogue, outage) + ". " + report::DescribeLevels(*levels)}};
@@ -77,7 +96,7 @@ Value OtherOutages(const Snapshot& snapshot, const model::Cluster& first) {
   for (const model::Cluster& cluster : snapshot.findings.clusters) {
     if (&cluster == &first || cluster.id != first.id || !cluster.confirmation) continue;
     const model::Confirmation& outage = snapshot.findings.confirmations[*cluster.confirmation];
-    json.push_back(OutageValue(snapshot.catalogue, outage));
+    json.push_back(OutageValue(snapshot, outage));
     json.back()["verdict"] = report::VerdictNameOf(outage);
     json.back()["soak"] = report::SoakJson(snapshot.catalogue, outage);
   }
@@ -173,17 +192,7 @@ std::optional<Value> FindingAnswer(const Snapshot& snapshot, const Marks& marks,
   const auto cluster = std::ranges::find(findings.clusters, id, &model::Cluster::id);
   if (cluster == findings.clusters.end()) return std::nullopt;
   Value json = ClusterValue(snapshot, *cluster);
-  if (cluster->confirmation) {
-    const model::Confirmation& outage = findings.confirmations[*cluster->confirmation];
-    json.update(OutageValue(snapshot.catalogue, outage));
-    const report::Brief brief = report::BriefOf(snapshot.catalogue, outage);
-    json["brief"] = {{"what", brief.what}, {"when", brief.when}, {"change", brief.change}};
-    json["client_retries"] = report::ClientRetriesIn(outage, snapshot.trials);
-    json["trials"] = Value::array();
-    for (const auto& trials :
-         {report::TrialsOf(outage, snapshot.trials), report::TrialsAtOtherStress(outage, snapshot.trials)})
-      for (const model::Trial* trial : trials) json["trials"].push_back(report::IdOf(*trial));
-  }
+  if (cluster->confirmation) json.update(OutageValue(snapshot, findings.confirmations[*cluster->confirmation]));
   json["tests"] = report::TestsOf(snapshot.catalogue, findings, *cluster);
   json["other_outages"] = OtherOutages(snapshot, *cluster);
   json["situations"] = SituationsOf(snapshot, findings.cycles[cluster->cycles.front()]);
@@ -191,6 +200,10 @@ std::optional<Value> FindingAnswer(const Snapshot& snapshot, const Marks& marks,
                                  conclusions.refused(snapshot.catalogue, findings, snapshot.unstable_terms, *cluster));
   SourceFiles files(snapshot.root, snapshot.meta.created_s);
   json["sites"] = SitesNamedIn(json, snapshot.catalogue, &files);
+  Value& sources = json["frame_sources"] = Value::object();
+  for (const model::Cluster& one : findings.clusters)
+    if (one.id == id && one.confirmation)
+      AddFrameSources(sources, files, findings.confirmations[*one.confirmation].diagnosis.get());
   AddMarks(json, marks, id);
   return json;
 }

@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "report/explorer/api/answers.h"
+#include "report/explorer/api/frames.h"
 #include "report/formats/json.h"
 #include "report/formats/json_parts.h"
 #include "report/text/sustaining_loop.h"
@@ -146,7 +147,8 @@ std::optional<Value> SiteAnswer(const Snapshot& snapshot, model::SiteId id) {
 }
 
 std::optional<Value> SourceAnswer(const Snapshot& snapshot, model::SiteId id, int lines) {
-  const model::Site* site = snapshot.catalogue.Find(id);
+  const model::Site* known = snapshot.catalogue.Find(id);
+  const auto site = known ? std::optional(*known) : FindFrame(snapshot.findings, id);
   if (!site) return std::nullopt;
   SourceFiles files(snapshot.root, snapshot.meta.created_s);
   const auto source = files.Around(*site, lines);

@@ -30,7 +30,7 @@ paths:
   /api/sites/{site}/source:
     get:
       operationId: source
-      description: More lines around a site than the snippets of other answers hold. Not in a saved page.
+      description: More lines around a site, or around a frame of FrameSources, than the snippets of other answers hold. Not in a saved page.
       parameters:
         - {name: site, in: path, required: true, schema: {$ref: "#/components/schemas/SiteId"}}
         - {name: lines, in: query, required: true, description: How many before and after the site., schema: {type: integer, minimum: 0, maximum: 200}}
@@ -132,6 +132,9 @@ components:
         settings: {type: object, additionalProperties: {type: string}}
         trigger: {$ref: "#/components/schemas/Trigger"}
         words: {$ref: "#/components/schemas/Phrase"}
+        brief: {$ref: "#/components/schemas/Sentences"}
+        diagnosis: {$ref: "#/components/schemas/Diagnosis"}
+        frame_sources: {$ref: "#/components/schemas/FrameSources"}
     Phrase: {type: string, description: "Words in which `backquotes` mark what is code"}
     Notice:
       type: object
@@ -146,6 +149,15 @@ components:
       required: [name, table, matrix, details]
       properties:
         name: {type: string}
+        not_tried:
+          type: array
+          items:
+            type: object
+            required: [what, servers, why]
+            properties:
+              what: {type: array, items: {type: string}}
+              servers: {type: array, items: {type: string}, description: Empty if it is about the whole soak}
+              why: {$ref: "#/components/schemas/Phrase"}
         table:
           type: object
           required: [title, rows, lines]
@@ -309,7 +321,12 @@ components:
         soak: {$ref: "#/components/schemas/Soak"}
         account: {$ref: "#/components/schemas/Account"}
         picture: {$ref: "#/components/schemas/Picture"}
-        brief: {type: object, required: [what, when, change], properties: {what: {type: string}, when: {type: string}, change: {type: string}}}
+        brief:
+          type: object
+          description: "The fields of Sentences, also without a diagnosis. `what`, `when` and `change` say parts of the same."
+          required: [happened, sustains, ends, fix, what, when, change]
+          properties: {happened: {type: string}, sustains: {type: string}, ends: {type: string}, fix: {type: string}, what: {type: string}, when: {type: string}, change: {type: string}}
+        frame_sources: {$ref: "#/components/schemas/FrameSources"}
         client_retries: {type: string, description: It is empty unless the load reports its retries.}
         trials: {type: array, description: The ids of the trials behind its outage., items: {type: string}}
         other_outages:
@@ -323,6 +340,9 @@ components:
               soak: {$ref: "#/components/schemas/Soak"}
               account: {$ref: "#/components/schemas/Account"}
               picture: {$ref: "#/components/schemas/Picture"}
+              brief: {$ref: "#/components/schemas/Sentences"}
+              client_retries: {type: string}
+              trials: {type: array, items: {type: string}}
         tests: {type: array, description: "Without `soak`: what soak trials tried, or why none did", items: {$ref: "#/components/schemas/Phrase"}}
         status: {$ref: "#/components/schemas/Status"}
         triage: {$ref: "#/components/schemas/Triage"}
@@ -457,9 +477,143 @@ components:
         failures: {type: array, items: {$ref: "#/components/schemas/Rate"}}
         work: {type: array, items: {$ref: "#/components/schemas/Rate"}}
         path: {type: array, description: Recorded calls that follow the line to fix, items: {$ref: "#/components/schemas/Function"}}
+        diagnosis: {$ref: "#/components/schemas/Diagnosis"}
+        outlasts_stress: {type: boolean, description: The stress only helped to start it}
+        retry: {$ref: "#/components/schemas/Fault"}  # It repeats the work after the line to fix has fired.
         sustaining_loop: {$ref: "#/components/schemas/SustainingLoop"}
         condition: {$ref: "#/components/schemas/Condition"}
         clock: {$ref: "#/components/schemas/Clock"}  # Of the fresh systems with the trigger.
+    Sentences:
+      description: What a finding begins with. Backquotes mark code.
+      type: object
+      required: [happened, sustains, ends, fix]
+      properties:
+        happened: {description: "The trigger, the stress and their effect.", type: string}
+        sustains: {description: What keeps it going., type: string}
+        ends: {description: What ends it., type: string}
+        fix: {description: "The line to fix and its retry, or an empty text.", type: string}
+    Frame:
+      description: One call on a stack.
+      type: object
+      required: [function, file, line, module, offset]
+      properties:
+        function: {description: Empty if its program has no symbols., type: string}
+        file: {description: Empty without debug information., type: string}
+        line: {type: integer}
+        module: {description: The file name of the program or library., type: string}
+        offset: {description: In that file., type: integer}
+    Step:
+      description: One thing that a node does.
+      type: object
+      required: [kind, node, peer, text, words, at_s, age_s, sent, received, times, shared, departs, fails, lines, stack]
+      properties:
+        kind: {enum: [log, error, connect, accept, close, closed, start, exit, send, receive], type: string}
+        node: {type: string}
+        peer: {description: "The node at the other end, or an empty text.", type: string}
+        text: {description: "The template of a log line, the call with its error, the program, the exit status, or unanswered.", type: string}
+        words: {description: "Plain text without the node's name.", type: string}
+        at_s: {description: From the beginning of its round., type: number}
+        age_s: {description: "Of the connection or process that ends, or how long an accepted connection had waited.", type: number}
+        sent: {description: Bytes., type: integer}
+        received: {description: Bytes., type: integer}
+        times: {description: In one round., type: integer}
+        shared: {description: Both rounds have it., type: boolean}
+        departs: {description: It is the first step that the healthy round lacks., type: boolean}
+        fails: {description: "It is the failing step, or the last step before a wait.", type: boolean}
+        lines: {description: Log lines as they were written., type: array, items: {type: string}}
+        stack: {description: The innermost call comes first., type: array, items: {$ref: "#/components/schemas/Frame"}}
+    StayedDown:
+      description: "Instances that were left alone: down stayed down, of so many."
+      type: object
+      required: [down, of, watched_s]
+      properties: {down: {type: integer}, of: {type: integer}, watched_s: {type: number}}
+    Diagnosis:
+      description: "Why an outage lasts, or null if no diagnosis was made. remedies, untreated and lifted are experiments; the rest was observed."
+      type: [object, "null"]
+      required: [shape, node, period_s, rounds, overlaps, twin, twin_words, sentences, statements, failing, healthy, healthy_from, missing, waits_for, queue, wasted, wasted_of, functions, first_check, remedies, untreated, lifted, debug_packages, limits, complete, real_s]
+      properties:
+        shape: {enum: [unknown, repeats, waits, overloaded, ended], type: string}
+        node: {description: "It takes the failing step, waits, is overloaded or has ended. Empty if that is not known.", type: string}
+        period_s: {description: From one round to the next., type: number}
+        rounds: {description: How many were observed., type: integer}
+        overlaps: {description: "Many rounds run at once, and failing follows one of them.", type: boolean}
+        twin: {description: Where the healthy round was seen., enum: [none, without_stress, shorter_trigger, cured, control, first_start], type: string}
+        twin_words: {type: string}
+        sentences: {$ref: "#/components/schemas/Sentences"}
+        statements:
+          type: array
+          items:
+            type: object
+            required: [text, proof]
+            properties: {text: {description: Backquotes mark code., type: string}, proof: {enum: [experiment, observed], type: string}}
+        failing: {description: "The failing round, or the last steps of a node that waits or has ended.", type: array, items: {$ref: "#/components/schemas/Step"}}
+        healthy: {type: array, items: {$ref: "#/components/schemas/Step"}}
+        healthy_from: {description: The index in healthy at which the two rounds part., type: integer}
+        missing:
+          description: "What healthy instances keep doing, and the failed one has stopped."
+          type: array
+          items:
+            type: object
+            required: [step, usual, last_s]
+            properties:
+              step: {$ref: "#/components/schemas/Step"}
+              usual: {description: "Bytes a second of send and receive, otherwise times a second.", type: number}
+              last_s: {description: From the beginning of the trigger., type: [number, "null"]}
+        waits_for: {description: "The node from which node gets nothing any more, or an empty text.", type: string}
+        queue:
+          description: "What piles up, at the first and the last sample of the outage."
+          type: [object, "null"]
+          required: [kind, node, name, first, last, usual]
+          properties:
+            kind: {enum: [backlog, unread, connections, signal], type: string}
+            node: {type: string}
+            name: {description: Of a signal., type: string}
+            first: {type: number}
+            last: {type: number}
+            usual: {type: number}
+        wasted: {description: Connections that node worked on after their client had given up., type: integer}
+        wasted_of: {type: integer}
+        functions:
+          description: The likeliest first.
+          type: array
+          items:
+            type: object
+            required: [why, node, words, stack]
+            properties:
+              why: {enum: [fails, sampled, retries, missing], type: string}
+              node: {type: string}
+              words: {description: Why it is named., type: string}
+              stack: {description: It begins with the function., type: array, items: {$ref: "#/components/schemas/Frame"}}
+        first_check: {description: "With hooks: the first check whose outcome differs from a healthy recovery.", anyOf: [{$ref: "#/components/schemas/Fault"}, {type: "null"}]}
+        remedies:
+          description: In the order in which they were tried.
+          type: array
+          items:
+            type: object
+            required: [kind, node, peer, words, recovered, of, watched_s, is_cure, result]
+            properties:
+              kind: {enum: [pause_load, reset, restart_load, stop_load, restart, empty], type: string}
+              node: {type: string}
+              peer: {type: string}
+              words: {type: string}
+              recovered: {type: integer}
+              of: {description: "The instances that got it; 0 if it could not be tried.", type: integer}
+              watched_s: {description: The shortest observation that ended without a recovery., type: number}
+              is_cure: {description: "It worked again in a second instance, beside an untreated one.", type: boolean}
+              result: {type: string}
+        untreated: {$ref: "#/components/schemas/StayedDown"}
+        lifted: {$ref: "#/components/schemas/StayedDown"}
+        debug_packages: {description: They would give missing names or line numbers., type: array, items: {type: string}}
+        limits: {description: What could not be observed or tried., type: array, items: {type: string}}
+        complete: {description: "False if it was cut short, so a remedy that it does not list may work.", type: boolean}
+        real_s: {description: The real time that it took., type: number}
+    FrameSources:
+      type: object
+      description: "By FILE:LINE, for each frame of a diagnosis whose file is a regular file below the project's root. /api/sites/{site}/source has more lines."
+      additionalProperties:
+        allOf:
+          - $ref: "#/components/schemas/Source"
+          - {type: object, required: [site], properties: {site: {$ref: "#/components/schemas/SiteId"}}}
     SustainingLoop:
       type: object
       description: What sustains an outage, as far as it was measured (docs/formats.md#findings). All text is plain.

@@ -6,6 +6,8 @@
 #include "model/findings/cycle.h"
 #include "model/runs/activity.h"
 #include "report/explorer/api/answers.h"
+#include "report/explorer/api/frames.h"
+#include "report/formats/diagnosis_json.h"
 #include "report/formats/json_parts.h"
 #include "report/text/account.h"
 #include "report/text/condition.h"
@@ -49,11 +51,18 @@ Value Notices(const Snapshot& snapshot) {
 
 Value DamageOf(const Snapshot& snapshot) {
   Value json = Value::array();
-  for (const model::Damage& damage : snapshot.findings.damage)
+  SourceFiles files(snapshot.root, snapshot.meta.created_s);
+  for (const model::Damage& damage : snapshot.findings.damage) {
+    const report::Diagnosed diagnosed = report::DiagnosedOf(snapshot.catalogue, damage);
     json.push_back({{"soak", damage.setup.name},
                     {"settings", report::SettingsJson(damage.setup)},
                     {"trigger", report::TriggerJson(damage.trigger)},
-                    {"words", report::WordsOf(snapshot.catalogue, damage)}});
+                    {"words", report::WordsOf(snapshot.catalogue, damage)},
+                    {"brief", Value(report::BriefJson(diagnosed.brief))},
+                    {"diagnosis", Value(report::DiagnosisJson(snapshot.catalogue, diagnosed))},
+                    {"frame_sources", Value::object()}});
+    AddFrameSources(json.back()["frame_sources"], files, diagnosed.diagnosis);
+  }
   return json;
 }
 

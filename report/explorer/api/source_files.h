@@ -1,4 +1,4 @@
-// report/explorer/api/source_files.h — lines of source, only from files of the catalogue that lie under the project's root.
+// report/explorer/api/source_files.h — lines of source, only from files of the catalogue or of a diagnosis that lie under the project's root.
 //
 // A catalogue is made from binaries that others may have built, and a file may have become a symbolic link since: what
 // counts is where the opened file really lies.

@@ -146,6 +146,25 @@ TEST_F(ApiTest, TheOverviewListsDamage) {
       "Soak writers does not recover after the event `kill`, in 1 of 1 trial: "));
 }
 
+TEST_F(ApiTest, EachOutageAndPermanentFailureHasItsOwnDiagnosis) {
+  const json finding = Get("/api/findings/" + std::string(kFinding));
+  EXPECT_TRUE(finding.at("soak").at("diagnosis").is_null());
+  EXPECT_TRUE(finding.at("brief").at("ends").get<std::string>().contains("no diagnosis was made"));
+  const json& other = finding.at("other_outages").at(0);
+  EXPECT_EQ(other.at("soak").at("diagnosis").at("sentences").at("ends"), other.at("brief").at("ends"));
+  EXPECT_EQ(Get("/api/overview").at("/damage/0/diagnosis/failing/1/lines/0"_json_pointer), kMarkup);
+}
+
+TEST_F(ApiTest, AFrameHasSourceOnlyFromARegularFileUnderTheRoot) {
+  const json sources = Get("/api/findings/" + std::string(kFinding)).at("frame_sources");
+  EXPECT_EQ(Get("/api/overview").at("/damage/0/frame_sources"_json_pointer), sources);
+  ASSERT_EQ(sources.size(), 1U);
+  const std::string site = sources.at("src/relay.cc:4").at("site");
+  EXPECT_EQ(Get("/api/sites/" + site + "/source?lines=0").at("lines"), json::array({"  throw Late();"}));
+  for (const char* place : {"/etc/passwd:1", "src/link.cc:1", "src:1", "src/relay.cc:3"})
+    Get("/api/sites/" + Hex({model::Hash(place)}) + "/source?lines=0", 404);
+}
+
 TEST_F(ApiTest, UnknownAddressesSaySo) {
   for (const char* address : {"/other", "/api", "/api/none", "/api/sites/a1", "/api/findings/a/b"})
     EXPECT_TRUE(Get(address, 404).contains("error")) << address;

@@ -5,6 +5,8 @@
 #include <filesystem>
 #include <fstream>
 
+#include "model/trials/diagnosis.h"
+
 namespace csnake::explorer {
 namespace {
 
@@ -61,6 +63,33 @@ model::Course MakeCourse() {
                     {.fault = kLate, .per_second = {0, 0, 8, 9, 9}}}};
 }
 
+// Of its frames, only the first lies in a regular file below the root.
+std::shared_ptr<const model::Diagnosis> MakeDiagnosis() {
+  const model::Stack stack = {{"relay::Deliver", "src/relay.cc", 4, "relay"},
+                              {kMarkup, "/etc/passwd", 1, "relay"},
+                              {"Linked", "src/link.cc", 1, "relay"},
+                              {"Folder", "src", 1, "relay"}};
+  const model::Step connects{.kind = model::StepKind::kConnect, .node = "a", .peer = "b", .is_shared = true};
+  return std::make_shared<const model::Diagnosis>(
+      model::Diagnosis{.shape = model::Shape::kRepeats,
+                       .node = "b",
+                       .failing = {connects, {.node = "b", .text = "late by #", .lines = {kMarkup}, .stack = stack}},
+                       .departs = 1,
+                       .fails = 1,
+                       .rounds = 3,
+                       .period_ns = 2'000'000'000,
+                       .healthy = {connects, {.node = "b", .text = "delivered"}},
+                       .twin = model::Twin::kControl,
+                       .missing = {{.step = connects, .usual = 2}},
+                       .queue = model::Queue{.node = "b", .last = 9},
+                       .functions = {{.node = "b", .stack = stack}},
+                       .first_check = kLate,
+                       .remedies = {{.kind = model::RemedyKind::kRestart, .node = "b", .recovered = 2, .of = 2}},
+                       .cure = 0,
+                       .untreated = {.down = 1, .of = 1},
+                       .is_complete = true});
+}
+
 // The same line to repair under a cost, so with the same id.
 void AddConditional(model::Findings& findings) {
   model::Confirmation outage = findings.confirmations.front();
@@ -104,6 +133,7 @@ model::Findings MakeFindings() {
                              .path = {kDeliver, kDrain}}};
   AddConditional(findings);
   findings.damage = {{.setup = {"writers", {}}, .trigger = {.event = "kill"}, .why = kMarkup, .with = 1, .with_of = 1}};
+  findings.confirmations.back().diagnosis = findings.damage.back().diagnosis = MakeDiagnosis();
   return findings;
 }
 

@@ -135,7 +135,7 @@ TEST(ConditionalTest, ALoopOfTheRecoveryHasNoCapacityAndMayNotBeTimed) {
   EXPECT_FALSE(Has(WordsIn(sample), "at any load")) << "its capacity is only unknown";
   OutageIn(sample).setup.condition.recovery_ns = 1'000'000'000;
   const std::string words = WordsIn(sample);
-  EXPECT_TRUE(Has(words, "takes 1.6 ms more an iteration (today's cost was not measured)"));
+  EXPECT_TRUE(Has(words, "takes 1.6 ms more an iteration (today's time was not measured)"));
   EXPECT_TRUE(Has(words, "only in a recovery, so a stress test cannot see it"));
   EXPECT_FALSE(Has(words, "capacity"));
 }
@@ -185,15 +185,14 @@ TEST(ProductionTest, ARecoveryIsToldByItsLengthAndItsSize) {
                   "2 s of work at 20 % of today's speed, or (extrapolated) 10 s of work at today's speed"));
 }
 
-TEST(ProductionTest, TheChangeFitsTheLoopAndWithoutALineBoundsTheSetting) {
-  const auto change_in = [](Sample sample) { return BriefOf(sample.catalogue, OutageIn(sample)).change; };
+TEST(ProductionTest, TheChangeFitsTheLoopAndNeedsALine) {
+  const auto change_in = [](Sample sample) { return BriefOf(sample.catalogue, OutageIn(sample)).fix; };
   EXPECT_TRUE(Has(change_in(UnderCost()), "a retry budget"));
   Sample disk = Stressed(model::Activity::kRead, 3e6, 20'000);
   EXPECT_TRUE(Has(change_in(disk), "restart its timer"));
   OutageIn(disk).prevented_by.clear();
   OutageIn(disk).amplifier.reset();
-  EXPECT_TRUE(Has(change_in(disk), "A recovery of 60 s fails, and a recovery of 42 s succeeds."));
-  EXPECT_TRUE(Has(change_in(disk), "a timeout of at most 60 s"));
+  EXPECT_EQ(change_in(disk), "");
 }
 
 TEST(ProductionTest, ASteadyCostIsToldByItsUtilisationAndItsLoad) {
@@ -258,7 +257,7 @@ TEST(ConditionalTest, NoFormatCallsItConfirmedOrFailsWithoutAGate) {
 TEST(LevelsTest, TheTerminalShowsWhatRecoveredTheCapacityAndToday) {
   Sample sample = UnderCost();
   EXPECT_EQ(DrawLevels(sample.catalogue, OutageIn(sample), 70),
-            "  Cost of NameNode::Replicate against the length of the trigger\n"
+            "  Duration of NameNode::Replicate against the length of the trigger\n"
             "     2 ms |- - - - - - - - - - - - - - - - - - - - -   capacity\n"
             "   1.6 ms |   o                      o      *    X\n"
             "   340 µs |                                      X\n"

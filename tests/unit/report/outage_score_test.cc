@@ -153,7 +153,7 @@ TEST_F(OutageScoreTest, FiguresAreToldInWordsAndAsJson) {
   const std::string text = ToText(score, {});
   for (const char* words :
        {"soak trials: 1 of 3 planted cycles confirmed, 0 of 0 unplanted ones, 1 of 1 decoys; 3 outages, 1 of them true",
-        "src/a.cc:5", "a planted limit; counts for RESEND; cascade, 9 knock-outs",
+        "src/a.cc:5", "a planted limit; counts for RESEND; cascade, 9 ablations",
         "first lines: 1 of 3 outages lead with a planted timeout or limit of their cycle; 1 name a decoy alone",
         "explanations: 2 finished, 1 open; trials: 4 9; median 6.5"})
     EXPECT_TRUE(text.contains(words)) << words << "\n" << text;
@@ -179,7 +179,7 @@ TEST_F(OutageScoreTest, ConditionalOutagesAreScoredApart) {
   EXPECT_EQ(json.at("loops_named"), 1) << "the second outage has its cost in another loop";
   EXPECT_EQ(json.at("conditional_list").at(0).at("share"), 0.17);
   const std::string text = ToText(score, {});
-  EXPECT_TRUE(text.contains("the loop of its cycle, cost 1.6 ms, today 4 µs; from 17 % of capacity; true")) << text;
+  EXPECT_TRUE(text.contains("the loop of its cycle, stress 1.6 ms, today 4 µs; from 17 % of capacity; true")) << text;
 }
 
 TEST_F(OutageScoreTest, WithoutACostTheLeadingWorkNamesTheLoop) {
@@ -198,7 +198,7 @@ TEST_F(OutageScoreTest, AMissTellsHowFarTheSearchCame) {
   AddTrial({}, TrialRole::kCapacity, Outcome::kStayed).borne = {.cost_ns = 2'000'000};
   EXPECT_EQ(FirstMiss().stage, Stage::kNoStall);
   AddTrial(kSlowApply, TrialRole::kSweep, Outcome::kRecovered);
-  EXPECT_TRUE(FirstMiss().words.starts_with("it recovered at a cost of 1.6 ms after 8.0 s")) << FirstMiss().words;
+  EXPECT_TRUE(FirstMiss().words.starts_with("it recovered under a stress of 1.6 ms after 8.0 s")) << FirstMiss().words;
   EXPECT_TRUE(FirstMiss().words.ends_with("its error did not fire"));
   search().trials.back().rose = {kTimeout};
   EXPECT_TRUE(FirstMiss().words.ends_with("throw L6 fired"));

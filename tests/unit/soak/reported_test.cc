@@ -74,7 +74,7 @@ void ExpectReportOfItsTrials(const model::Confirmation& outage, const std::vecto
                                          " instances stayed down with " + named(outage.repeated_ns)));
   EXPECT_THAT(account.cause, HasSubstr(named(outage.ablated_ns)));
   EXPECT_THAT(
-      report::BriefOf(SimulatedCatalogue(), outage).what,
+      report::BriefOf(SimulatedCatalogue(), outage).happened,
       testing::AllOf(HasSubstr(report::FormatSpan(outage.watched_ns)), HasSubstr(named(outage.watched_after_ns))));
 }
 
