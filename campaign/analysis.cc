@@ -20,6 +20,7 @@
 #include "fca/prospects.h"
 #include "model/findings/cycle_id.h"
 #include "model/trials/cause.h"
+#include "model/trials/diagnosis_key.h"
 #include "model/trials/held_test.h"
 #include "runner/system/soak.h"
 #include "runner/tests/session.h"
@@ -267,8 +268,11 @@ Result<size_t> FindFinding(const Analysis& analysis, const std::string& prefix) 
     const model::Confirmation& one = findings.confirmations[*outage];
     const auto fits = [&](const std::string& id) { return id.starts_with(prefix) || ("c-" + id).starts_with(prefix); };
     if (fits(model::FormerFingerprintOf(model::FingerprintOfVariant(analysis.catalogue, one)))) return i;
-    for (const model::Confirmation& variant : one.variants)
-      if (fits(model::FingerprintOfVariant(analysis.catalogue, variant))) return i;
+    const auto had_id = [&](const model::Confirmation& variant) {
+      return fits(model::FingerprintOfVariant(analysis.catalogue, variant)) ||
+             fits(model::FingerprintOfDiagnosis(analysis.catalogue, variant));
+    };
+    if (had_id(one) || std::ranges::any_of(one.variants, had_id)) return i;
     if (one.prevented_by.empty()) continue;
     if (fits(model::FingerprintOfLine(one))) return i;
     if (std::ranges::any_of(model::IdsByOtherCycles(analysis.catalogue, findings, one), fits)) return i;

@@ -12,7 +12,7 @@ target_sources(csnake_soak PRIVATE evidence/background.cc evidence/chance.cc evi
 target_sources(csnake_soak PRIVATE axes/axis.cc axes/bisection.cc axes/capacity.cc axes/climb.cc axes/stress.cc)
 target_sources(csnake_soak PRIVATE follow/ablations.cc follow/amplifiers.cc follow/follow.cc follow/shrink.cc follow/size.cc
                                    follow/suspects.cc)
-target_sources(csnake_soak PRIVATE findings/conclusions.cc findings/grouping.cc findings/outages.cc findings/work.cc)
+target_sources(csnake_soak PRIVATE findings/by_diagnosis.cc findings/conclusions.cc findings/grouping.cc findings/outages.cc findings/work.cc)
 target_sources(csnake_soak PRIVATE search/agenda.cc search/costs.cc search/events.cc search/loads.cc search/order.cc
                                    search/recoveries.cc search/required.cc search/search.cc search/stalls.cc search/wanted.cc)
 target_sources(csnake_soak PRIVATE run/repeated_lines.cc search/clock_check.cc)

@@ -78,7 +78,8 @@ Result<void> RetryFatal(const Workplace& place, Assessment& assessment, bool has
   std::vector<Retry> retries;
   for (gate::Finding& finding : assessment.judgement.findings) {
     if (!finding.fatal || !finding.now) continue;
-    if (has_made_trials && finding.story.margin && !finding.damage) {
+    // A gate that does not judge conditional outages keeps the old trials under stress, so they are not of just now.
+    if (has_made_trials && finding.story.margin && !finding.damage && !gate::OutlastsStress(finding.story)) {
       Apply(retries.emplace_back(finding.story.id, Outcome::kHappened), finding);
       continue;
     }

@@ -34,6 +34,13 @@ Result<std::unique_ptr<Campaign>> OpenReadable(const std::string& root) {
   return campaign;
 }
 
+// It lacks its diagnosis, which may yet be that of an entry.
+bool MayTurnOutKnown(const gate::Story& finding, const gate::Baseline& baseline) {
+  return !finding.diagnosis && std::ranges::any_of(baseline.stories, [&](const gate::Story& entry) {
+    return entry.diagnosis && entry.margin && finding.margin && entry.margin->soak == finding.margin->soak;
+  });
+}
+
 Result<CampaignReport> TryCampaign(const Workplace& place, const gate::Known& known, const GateOptions& asked) {
   auto committed = ReadCommitted(place.config, known.baseline);
   if (!committed) return std::unexpected(committed.error());
@@ -46,8 +53,8 @@ Result<CampaignReport> TryCampaign(const Workplace& place, const gate::Known& kn
     // The last assessment tells of an error.
     const auto assessment = Assess(place.config, known, place.campaign, place.wording, asked.shard);
     if (assessment && !assessment->judgement.violations.empty()) return true;
-    return assessment && std::ranges::any_of(assessment->judgement.findings, [](const gate::Finding& one) {
-             return one.fatal && one.story.margin && !one.story.open;
+    return assessment && std::ranges::any_of(assessment->judgement.findings, [&](const gate::Finding& one) {
+             return one.fatal && one.story.margin && !one.story.open && !MayTurnOutKnown(one.story, known.baseline);
            });
   };
   auto report = RunCampaign(place.config, std::move(options), place.campaign, place.sink, place.stop);

@@ -14,6 +14,7 @@
 #include "model/ids.h"
 #include "model/runs/activity.h"
 #include "model/trials/cause.h"
+#include "model/trials/diagnosis_key.h"
 #include "model/trials/equal_nodes.h"
 #include "stitcher/clarity.h"
 
@@ -63,9 +64,10 @@ std::optional<Place> CycleOf(const model::Catalogue& catalogue, const model::Fin
   return best;
 }
 
-// A finding without a cycle is named by its cause.
+// A finding without a cycle is named by its line or amplifier, or else by its diagnosis, or else by its signs.
 std::string FingerprintOf(const model::Catalogue& catalogue, const model::Confirmation& outage) {
   if (model::CauseOf(outage)) return model::FingerprintOfCause(catalogue, outage);
+  if (std::string diagnosed = model::FingerprintOfDiagnosis(catalogue, outage); !diagnosed.empty()) return diagnosed;
   const std::string signs = model::FingerprintOfSigns(outage);
   return signs.empty() ? FingerprintOfLoops(outage) : signs;
 }
@@ -117,9 +119,10 @@ void AddSoaks(const model::Catalogue& catalogue, soak::Conclusions conclusions, 
         if (place->cycle == 0 && findings.confirmations[*told.confirmation].setup == outage.setup) continue;
         findings.clusters.push_back(
             {.id = told.id, .cycles = {told.cycles[place->cycle]}, .confirmation = i, .loops = told.loops});
-        // A cycle has one verdict, and confirmed outages come first.
+        // A cycle has one verdict.
         size_t& cycle = findings.clusters.back().cycles[0];
-        if (verdict == Verdict::kConditional && findings.cycles[cycle].verdict == Verdict::kConfirmed) {
+        if (findings.cycles[cycle].verdict ==
+            (verdict == Verdict::kConditional ? Verdict::kConfirmed : Verdict::kConditional)) {
           findings.cycles.push_back(findings.cycles[cycle]);
           cycle = findings.cycles.size() - 1;
         }

@@ -7,6 +7,7 @@
 #include <set>
 #include <unordered_map>
 
+#include "gate/match/diagnosed.h"
 #include "gate/match/likeness.h"
 #include "gate/match/worse.h"
 
@@ -87,7 +88,8 @@ std::vector<Match> MatchesOf(std::span<const Story> before, std::span<const Stor
   Older older(before);
   for (size_t i = 0; i < now.size(); ++i)
     for (const size_t old : older.CandidatesFor(now[i]))
-      if (const double likeness = Likeness(WithoutLeftOut(before[old], tried), now[i], tried.code); likeness > 0)
+      if (const double likeness = Likeness(WithoutLeftOut(before[old], tried), now[i], tried.code);
+          likeness > 0 && !HasOtherFlaw(before[old], now[i], now))
         matches.push_back({likeness, old, i});
   std::ranges::stable_sort(matches, std::greater(), &Match::likeness);
   std::ranges::stable_partition(
@@ -102,17 +104,21 @@ std::vector<Match> MatchesOf(std::span<const Story> before, std::span<const Stor
 void ShareWithinIds(std::span<const Story> before, std::span<const Story> now,
                     std::vector<std::optional<size_t>>& older) {
   std::unordered_map<std::string_view, std::optional<size_t>> by_id;
+  const std::vector<std::optional<size_t>> own = older;
   for (size_t i = 0; i < now.size(); ++i)
-    if (const auto old = older[i]; old && !now[i].condition && !before[*old].condition) by_id.emplace(now[i].id, old);
+    if (const auto old = older[i]; old && !now[i].condition && !before[*old].condition)
+      by_id.emplace(IdBySigns(now[i]), old);
   for (size_t i = 0; i < now.size(); ++i) {
-    const auto shared = by_id.find(now[i].id);
+    const auto shared = by_id.find(IdBySigns(now[i]));
     const auto old = older[i];
     if (shared != by_id.end() && (!old || (before[*old].condition && !now[i].condition))) older[i] = shared->second;
   }
   for (size_t i = 0; i < now.size(); ++i)
-    if (older[i]) by_id.emplace(now[i].id, older[i]);
+    if (older[i]) by_id.emplace(IdBySigns(now[i]), older[i]);
   for (size_t i = 0; i < now.size(); ++i)
-    if (!older[i] && now[i].condition) older[i] = by_id[now[i].id];
+    if (!older[i] && now[i].condition) older[i] = by_id[IdBySigns(now[i])];
+  for (size_t i = 0; i < now.size(); ++i)
+    if (const auto old = older[i]; old && HasOtherFlaw(before[*old], now[i], now)) older[i] = own[i];
 }
 
 // Two outages of one build. Loops that follow each other have extra work in both, but only the slow one leads.
@@ -148,6 +154,33 @@ std::vector<std::optional<size_t>> Pair(std::span<const Story> before, std::span
   return older;
 }
 
+// Two findings that only their diagnoses tell apart.
+bool AreOneBySigns(const Story& one, const Story& other) {
+  return one.split_from == other.id || other.split_from == one.id ||
+         (!one.split_from.empty() && one.split_from == other.split_from);
+}
+
+// An entry without a diagnosis does not say which of them it was, so it covers them all.
+void CoverSplitFindings(std::span<const Story> before, std::span<const Story> now, const Tried& tried,
+                        std::vector<Compared>& compared) {
+  for (const Compared& known : compared) {
+    if (known.status != Status::kKnown || !known.before || !now[*known.now].diagnosis) continue;
+    const Story& entry = before[*known.before];
+    for (Compared& one : compared) {
+      const Story& finding = now[*one.now];
+      if (one.status != Status::kNew || entry.diagnosis || (entry.condition && !finding.condition) ||
+          (one.before && before[*one.before].diagnosis) || !AreOneBySigns(now[*known.now], finding))
+        continue;
+      Story whole = finding;  // The one that leads them all may still be worse than the entry.
+      whole.triggers.insert_range(now[*known.now].triggers);
+      if (finding.split_from.empty() && !WhyWorse(entry, whole, tried).empty()) continue;
+      one = {.status = Status::kKnown,
+             .now = one.now,
+             .why = "the baseline file has no diagnosis of " + entry.id + ", which may be this finding"};
+    }
+  }
+}
+
 }  // namespace
 
 std::string_view ToName(Status status) {
@@ -178,8 +211,10 @@ std::vector<Compared> Compare(std::span<const Story> before, std::span<const Sto
     if (MayFeedItself(now[i]) && (old || !now[i].doubtful))
       compared.push_back({.status = is_known ? Status::kKnown : Status::kNew, .before = old, .now = i, .why = worse});
   }
+  CoverSplitFindings(before, now, tried, compared);
   for (size_t i = 0; i < before.size(); ++i) {
-    if (known[i]) continue;
+    const auto absorbs = [&](const Story& one) { return IsAbsorbedBy(before[i], one, tried.code); };
+    if (known[i] || (before[i].margin && std::ranges::any_of(now, absorbs))) continue;
     // That its edges die out under the load of a test says nothing about an outage that soak trials made happen.
     std::string why = died_out[i] && !before[i].margin ? "" : WhyNotChecked(before[i], tried);
     compared.push_back(

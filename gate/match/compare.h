@@ -27,7 +27,7 @@ struct Compared {
   Status status = Status::kNew;
   std::optional<size_t> before = {};  // Index into the older stories.
   std::optional<size_t> now = {};     // Index into the stories of now.
-  std::string why = {};               // kNotChecked: what was missing. kNew: WhyWorse().
+  std::string why = {};               // kNotChecked: what was missing. kNew: WhyWorse(). kKnown without `before`: why.
 
   bool operator==(const Compared&) const = default;
 };

@@ -12,7 +12,7 @@ void AddKind(std::span<const Story> stayed, Story& damage) {
   for (const Story& trial : stayed) {
     if (!trial.margin) continue;
     const TriggerKey& trigger = trial.triggers.empty() ? trial.margin->trigger : *trial.triggers.begin();
-    if (DamageIdOf(trial.margin->soak, trigger) != damage.id) continue;
+    if (DamageIdOf(trial.margin->soak, trigger) != IdBySigns(damage)) continue;
     damage.crash = std::max(damage.crash, trial.crash);
     if (trial.health) damage.health = std::min(*trial.health, damage.health.value_or(1));
   }
@@ -32,7 +32,7 @@ void RelateToDamage(std::span<const Story> stayed, const Kills& kills, std::span
     const SoakKey soak = finding.margin ? finding.margin->soak : SoakKey();
     for (const TriggerKey& trigger : finding.triggers) {
       const std::string id = DamageIdOf(soak, trigger);
-      if (std::ranges::count(findings, id, &Story::id) > 0) continue;
+      if (std::ranges::count(findings, id, IdBySigns) > 0) continue;
       if (kills.contains({soak, trigger})) finding.kills.insert(trigger);
       if (finding.shows_no_work || finding.kills.contains(trigger)) finding.former_ids.push_back(id);
     }

@@ -6,12 +6,13 @@
 #include <vector>
 
 #include "gate/match/damage.h"
+#include "gate/match/diagnosed.h"
 
 namespace csnake::gate {
 namespace {
 
 // What each kind of evidence is worth. That of the errors stays below all of these.
-constexpr double kById = 40, kByLine = 30, kByFormerId = 20, kByLoops = 10;
+constexpr double kByDiagnosis = 50, kById = 40, kByIdOfSigns = 39, kByLine = 30, kByFormerId = 20, kByLoops = 10;
 
 // Of the strongest errors that keep occurring. In targets/regionkv two outages of one soak share none of them, and one
 // outage shows all of them again under two other loads.
@@ -117,22 +118,27 @@ bool ShareTrigger(const Story& before, const Story& now, const Places& code) {
 }
 
 double Likeness(const Story& before, const Story& now, const Places& code) {
-  const bool same_id = before.id == now.id && !now.id.empty();
-  if (before.damage || now.damage) return same_id ? kById : LikenessOfDamage(before, now, code);
+  if (KinshipOf(before, now) == model::Kinship::kOther) return 0;
+  if (HaveOneDiagnosis(before, now)) return kByDiagnosis + (before.id == now.id ? 1 : 0);
+  const bool same_id = !now.id.empty() && (before.id == now.id || IdBySigns(before) == IdBySigns(now));
+  const double by_id = before.id == now.id ? kById : kByIdOfSigns;
+  if (before.damage || now.damage) return same_id ? by_id : LikenessOfDamage(before, now, code);
   // The id of a stitched finding is that of its loops, which two outages may share.
   const bool have_lines = !before.prevented_by.empty() && !now.prevented_by.empty();
   if (have_lines && !ShareLine(before, now, code)) return 0;
-  if (same_id) return kById;
+  if (same_id) return by_id;
   if (AreOtherLoops(before, now, code)) return 0;
   if (have_lines)
     return kByLine +
            LikenessOfErrors(before, now, before.margin && ShareCause(before, *before.margin, now, code), code);
   if (ShareLoops(before.loops, now.loops, code)) return kByLoops;
-  const bool had_id = std::ranges::count(now.former_ids, before.id) > 0;
+  const bool had_id = std::ranges::count(now.former_ids, IdBySigns(before)) > 0;
   // No cycle is attached to an outage without a line, though one that the project knows may persist in it as a whole.
   if (!before.margin) return had_id && now.prevented_by.empty() ? kByFormerId : 0;
   if (!now.margin || before.margin->soak != now.margin->soak) return 0;
   if (had_id && before.prevented_by.empty()) return kByFormerId;
+  // A diagnosis has joined outages with these signs, and this campaign may lack it.
+  if (before.diagnosis && before.variant_ids.contains(IdBySigns(now))) return kByFormerId;
   const double errors = LikenessOfErrors(before, now, ShareCause(before, *before.margin, now, code), code);
   // A server near saturation shows its signs and its work in one campaign, and hides them in the next.
   const bool one_hides =

@@ -2,8 +2,8 @@
 //
 //   a finding of an older build + one of this build => Likeness() => compare.h
 //
-// An outage is its line to repair. Where one side has none (its explanation is open),
-// the soak and the errors that keep occurring decide. docs/ci.md#the-baseline-file has the rules. Pure.
+// An outage is its line to repair. Where one side has none, their diagnoses decide (diagnosed.h), and where those cannot
+// tell, the soak and the errors that keep occurring. docs/ci.md#the-baseline-file has the rules. Pure.
 #pragma once
 
 #include "gate/match/place.h"

@@ -9,6 +9,7 @@
 #include "model/figures.h"
 #include "model/runs/activity.h"
 #include "model/trials/cause.h"
+#include "model/trials/diagnosis_key.h"
 #include "model/trials/equal_nodes.h"
 
 namespace csnake::gate {
@@ -85,6 +86,51 @@ void AddExtent(const model::Catalogue& catalogue, const model::Confirmation& out
   story.shows_no_work = store::MayPassForDamage(outage);
 }
 
+std::string IdFrom(const char* prefix, const std::string& fingerprint) { return prefix + fingerprint.substr(0, 12); }
+
+// A committed file may know it by its signs.
+void AddIdBySigns(const std::string& id, Story& finding) {
+  finding.id_by_signs = id;
+  finding.former_ids.push_back(id);
+}
+
+// The id of the finding that has this outage, also as a variant.
+std::string IdOfFindingWith(const model::Findings& findings, const model::Confirmation& outage) {
+  const auto is_it = [&](const model::Confirmation& one) {
+    return one.setup == outage.setup && one.trigger == outage.trigger;
+  };
+  for (const model::Cluster& cluster : findings.clusters) {
+    if (!cluster.confirmation) continue;
+    const model::Confirmation& leader = findings.confirmations[*cluster.confirmation];
+    if (is_it(leader) || std::ranges::any_of(leader.variants, is_it)) return cluster.id;
+  }
+  return "";
+}
+
+void AddDiagnosis(const model::Catalogue& catalogue, const model::Confirmation& outage, Story& finding) {
+  finding.diagnosis = model::KeyOf(catalogue, outage.diagnosis);
+  if (finding.id == IdFrom("c-", model::FingerprintOfDiagnosis(catalogue, outage)))
+    AddIdBySigns(IdFrom("c-", model::FingerprintOfVariant(catalogue, outage)), finding);
+  for (const model::Confirmation& variant : outage.variants)
+    if (const std::string signs = model::FingerprintOfVariant(catalogue, variant); !signs.empty())
+      finding.variant_ids.insert(IdFrom("c-", signs));
+  finding.variant_ids.erase(IdBySigns(finding));
+}
+
+void AddDiagnosis(const model::Catalogue& catalogue, const model::Damage& damage, Story& finding) {
+  finding.diagnosis = model::KeyOf(catalogue, damage.diagnosis);
+  if (!finding.diagnosis) return;
+  const SoakKey soak = store::SoakKeyOf(damage.setup);
+  for (const model::Trigger& other : damage.others) {
+    const TriggerKey trigger = TriggerKeyOf(catalogue, InFirstNode(catalogue, other));
+    finding.triggers.insert({TriggerKeyOf(catalogue, InFirstNode(catalogue, damage.trigger)), trigger});
+    finding.variant_ids.insert(finding.former_ids.emplace_back(DamageIdOf(soak, trigger)));
+  }
+  if (!damage.prevented_by.empty()) return;
+  AddIdBySigns(finding.id, finding);
+  finding.id = IdFrom("d-", model::FingerprintOfKey(*finding.diagnosis, ToText(soak), finding.id));
+}
+
 Story StoryOf(const model::Catalogue& catalogue, const model::Damage& damage, const Wording& wording) {
   const Margin margin = MarginOf(catalogue, damage.setup, damage.trigger);
   const std::string trigger =
@@ -120,7 +166,7 @@ std::vector<Story> StoriesOf(const model::Catalogue& catalogue, const model::Fin
     const model::Confirmation& outage = findings.confirmations[*cluster.confirmation];
     // Clusters that share a cycle may have outages of both kinds.
     story.verdict = outage.IsConditional() ? model::Verdict::kConditional : model::Verdict::kConfirmed;
-    if (outage.IsConditional()) story.condition = ConditionOf(catalogue, outage);
+    if (outage.BeginsUnderStress()) story.condition = ConditionOf(catalogue, outage);
     story.production = wording.production(catalogue, outage);
     story.is_metastable = outage.is_metastable;
     story.watched_ms = outage.watched_ns / kMillisecond;
@@ -136,8 +182,11 @@ std::vector<Story> StoriesOf(const model::Catalogue& catalogue, const model::Fin
     if (outage.prevented_by.empty() && outage.amplifier)
       story.amplifier = PlaceOf(catalogue, outage.amplifier->fault.site);
     story.former_ids = store::AliasesOf(catalogue, findings, outage, kWork);
+    AddDiagnosis(catalogue, outage, story);
+    if (outage.split_from) story.split_from = IdOfFindingWith(findings, *outage.split_from);
   }
-  for (const model::Damage& damage : DamageOf(findings)) stories.push_back(StoryOf(catalogue, damage, wording));
+  for (const model::Damage& damage : DamageOf(findings))
+    AddDiagnosis(catalogue, damage, stories.emplace_back(StoryOf(catalogue, damage, wording)));
   return stories;
 }
 

@@ -24,6 +24,7 @@
 namespace csnake::gate {
 
 using store::Baseline;
+using store::IdBySigns;
 using store::kDamage;
 using store::kKeeps;
 using store::Margin;
@@ -32,6 +33,11 @@ using store::Story;
 // Its line to repair, or else its amplifier.
 inline std::optional<Place> CauseOf(const Story& story) {
   return story.prevented_by.empty() ? story.amplifier : story.prevented_by.front();
+}
+
+// The stress only helps to start the outage.
+inline bool OutlastsStress(const Story& outage) {
+  return outage.condition && outage.verdict == model::Verdict::kConfirmed;
 }
 
 // The sentences of report/, which stands above gate/ and so is passed in.

@@ -17,6 +17,20 @@ void Widen(const Story& other, Story& entry) {
   entry.by_chance = entry.by_chance || other.by_chance;
 }
 
+// A campaign may end before it has a diagnosis or a cure, or before it lifts the stress.
+void KeepDiagnosis(const Story& before, Story& entry) {
+  if (OutlastsStress(before) && entry.condition && !entry.diagnosis) entry.verdict = before.verdict;
+  if (!before.diagnosis) return;
+  entry.variant_ids.insert_range(before.variant_ids);
+  entry.variant_ids.insert(IdBySigns(before));
+  entry.variant_ids.erase(IdBySigns(entry));
+  if (entry.diagnosis && (entry.diagnosis->cure || !before.diagnosis->cure)) return;
+  entry.diagnosis = before.diagnosis;
+  if (before.id_by_signs.empty() || before.damage != entry.damage || CauseOf(entry)) return;
+  entry.id_by_signs = entry.margin ? IdBySigns(entry) : before.id_by_signs;
+  entry.id = before.id;
+}
+
 // What a campaign did not get to stays as it was: the outage of a cycle, or the explanation of an outage.
 Story BroughtUpToDate(const Story& before, const Story& now, const Tried& tried) {
   if (now.condition && before.margin && !before.condition && !WhyNotChecked(before, tried).empty()) return before;
@@ -24,6 +38,7 @@ Story BroughtUpToDate(const Story& before, const Story& now, const Tried& tried)
   if (now.open && (before.damage || !before.prevented_by.empty()) && now.prevented_by.empty()) return before;
   if (now.open && before.amplifier && !CauseOf(now)) return before;
   Story story = now;
+  KeepDiagnosis(before, story);
   if (!story.triggers.empty() || !now.margin) story.triggers.insert(before.triggers.begin(), before.triggers.end());
   if (!before.margin || now.margin) return story;
   story.verdict = before.verdict;
@@ -45,11 +60,16 @@ std::vector<std::pair<Compared, Story>> Updated(const Baseline& before, std::spa
   std::set<size_t> outages;  // Older ones that stayed down again. A cycle with such an id is only a cycle now.
   for (const Compared& one : compared)
     if (one.now && one.before && now[*one.now].margin) outages.insert(*one.before);
+  std::set<size_t> renamed;  // Older ones that go on under the id of a diagnosis. No conditional outage keeps them too.
+  for (const Compared& one : compared)
+    if (one.now && one.before && !now[*one.now].condition && !now[*one.now].id_by_signs.empty())
+      renamed.insert(*one.before);
   std::vector<std::pair<Compared, Story>> updated;
   for (const Compared& one : compared) {
     if (!one.now) continue;
     const Story& story = now[*one.now];
-    const bool continues = one.before && one.why.empty() && (story.margin || !outages.contains(*one.before));
+    const bool continues = one.before && one.why.empty() && (story.margin || !outages.contains(*one.before)) &&
+                           !(story.condition && renamed.contains(*one.before));
     updated.emplace_back(one, continues ? BroughtUpToDate(before.stories[*one.before], story, tried) : story);
   }
   return updated;
@@ -67,6 +87,13 @@ Baseline Accept(Baseline baseline, const Story& story, std::span<const Story> no
   baseline = Remove(std::move(baseline), story.id);
   baseline.stories.push_back(story);
   for (const Story& other : now) Widen(other, baseline.stories.back());
+  // An entry under the id of its signs would hide further flaws, so it goes once each that it covers has its own.
+  const auto needs_it = [&](const Story& other) {
+    return IdBySigns(other) == story.id_by_signs &&
+           (other.id == story.id_by_signs || std::ranges::count(baseline.stories, other.id, &Story::id) == 0);
+  };
+  if (!story.id_by_signs.empty() && std::ranges::none_of(now, needs_it))
+    baseline = Remove(std::move(baseline), story.id_by_signs);
   std::ranges::sort(baseline.stories, {}, &Story::id);
   return baseline;
 }

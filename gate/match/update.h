@@ -13,7 +13,7 @@ namespace csnake::gate {
 
 // As the stories are now: new ones are added, fixed ones removed. What was not checked stays as it is; so does an
 // outage that is only plausible now, because no soak trial was made, or only conditional, while its trigger was not
-// survived in the soak as configured.
+// survived in the soak as configured. An entry keeps its diagnosis, and the id that this gives it, until there is a new one.
 Baseline Update(const Baseline& before, std::span<const Story> now, const Tried& tried);
 
 // Only removes what is fixed, and cycles and conditional outages whose fault points are gone.

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "gate/match/diagnosed.h"
 #include "gate/match/likeness.h"
 
 namespace csnake::gate {
@@ -33,11 +34,12 @@ std::string WhyWorse(const Story& before, const Story& now, const Tried& tried) 
   if (!before.margin || !now.margin || before.condition || now.condition) return "";
   // One loop in code may cost more health after one trigger than after another.
   if (before.health && now.health &&
-      (now.only_signs || (now.damage && before.id == now.id) ||
+      (now.only_signs || (now.damage && IdBySigns(before) == IdBySigns(now)) ||
        HasTriggerOf(*before.margin, *now.margin, tried.code)) &&
       *now.health < (*before.health == 1 ? kClearlyLost : *before.health - kClearlyDeeper))
     return fmt::format("the system keeps {:.0f} % of its health; the baseline file lists {} with {:.0f} %",
                        100 * *now.health, before.id, 100 * *before.health);
+  if (HaveOneDiagnosis(before, now)) return "";
   // Where chance decides on both, each campaign sees the outage after other triggers.
   if (!now.only_signs || (before.by_chance && now.by_chance) || ShareTrigger(before, now, tried.code) ||
       !IsAccountedFor(before, *before.margin, tried))

@@ -70,6 +70,18 @@ Result<model::TrialPlan> PlanOf(const Guard& guard, std::span<const SoakOutline>
   return model::TrialPlan{.setup = *setup, .trigger = *trigger, .clock = guard.clock};
 }
 
+// A guard that was saved without a diagnosis has an id that several flaws may share. Its trigger tells which it is of.
+const Decision* DecisionOn(const Guard& guard, const Known& known) {
+  const TriggerKey trigger{guard.trigger.event, guard.place};
+  std::vector ids = {guard.id};
+  for (const Story& entry : known.baseline.stories)
+    if (entry.id_by_signs == guard.id && entry.margin &&
+        (entry.margin->trigger == trigger || entry.triggers.contains(trigger)))
+      ids.push_back(entry.id);
+  const auto found = std::ranges::find_first_of(known.decisions, ids, {}, &Decision::id);
+  return found == known.decisions.end() ? nullptr : &*found;
+}
+
 }  // namespace
 
 Scenarios ScenariosOf(const Committed& committed, const model::Catalogue& catalogue) {
@@ -116,15 +128,16 @@ std::vector<DueGuard> DueGuards(const Committed& committed, const model::Catalog
   for (const Guard& guard : committed.guards) {
     const auto plan = PlanOf(guard, committed.soaks, catalogue);
     const auto in_vain = std::ranges::find(unmade, guard.id, &model::Unmade::id);
-    const auto decision = std::ranges::find(known.decisions, guard.id, &Decision::id);
-    if (decision != known.decisions.end() && !IsExpired(*decision, rules.today)) {
+    if (const Decision* decision = DecisionOn(guard, known);
+        decision != nullptr && !IsExpired(*decision, rules.today)) {
       AddUncheckedGuard(guard, "its finding has a triage decision", judgement);
     } else if (!plan || in_vain != unmade.end()) {
       judgement.unchecked_guards.push_back(guard.id);
-      AddGap(fmt::format(
-                 "the guard {} could not run: {}; correct its file, save it again with `csnake guard FP`, or delete it",
-                 guard.id, plan ? in_vain->why : plan.error().message),
-             judgement);
+      const std::string gap = fmt::format(
+          "the guard {} could not run: {}; correct its file, save it again with `csnake guard FP`, or delete it",
+          guard.id, plan ? in_vain->why : plan.error().message);
+      AddGap(gap, judgement);
+      if (!plan) judgement.broken_guards.push_back(gap);
     } else {
       due.push_back({guard, *plan});
     }

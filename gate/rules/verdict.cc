@@ -7,6 +7,7 @@
 #include <iterator>
 #include <set>
 
+#include "gate/match/diagnosed.h"
 #include "gate/match/worse.h"
 #include "gate/rules/gaps.h"
 
@@ -49,8 +50,9 @@ std::string ChangeOf(const Story& before, const Story& now, std::span<const Stor
   if (std::string doubt = DoubtAbout(before, now, tried.code); !doubt.empty()) return doubt;
   if (!now.condition) return ShrunkMargin(before, now);
   const std::string why = WhyNotChecked(before, tried);
-  return fmt::format("it {} better: the baseline file lists it as {}, and it is only conditional now{}",
-                     why.empty() ? "is" : "may be", VerdictName(before), why.empty() ? "" : ", but " + why);
+  return fmt::format("it {} better: the baseline file lists it as {}, and it {} now{}", why.empty() ? "is" : "may be",
+                     VerdictName(before), OutlastsStress(now) ? "needs a stress to begin" : "is only conditional",
+                     why.empty() ? "" : ", but " + why);
 }
 
 // Each trigger once.
@@ -143,10 +145,17 @@ Finding Judged(const Compared& one, const Known& known, const DecisionsById& dec
       finding.note = ChangeOf(known.baseline.stories[*one.before], finding.story, stories, tried);
     finding.is_new_again = finding.status == Status::kNew;
   }
-  if (!one.before) CompareWithOutcomes(known.baseline, tried.code, finding);
+  if (!one.before && finding.status == Status::kNew) {
+    finding.note = OtherFlawNote(known.baseline.stories, finding.story);
+    CompareWithOutcomes(known.baseline, tried.code, finding);
+  }
   // A decision counts for more than the baseline.
   const bool open = decision == nullptr ? finding.status == Status::kNew : finding.expired;
-  const bool is_forbidden = rules.Has("new-" + std::string(VerdictName(finding.story))) && !finding.story.is_note;
+  // That a known outage turns out to outlast its stress is no change of the build, so its entry's verdict counts.
+  const bool is_as_listed = one.before && finding.status == Status::kKnown && OutlastsStress(finding.story) &&
+                            known.baseline.stories[*one.before].condition;
+  const Story& ruled = is_as_listed ? known.baseline.stories[*one.before] : finding.story;
+  const bool is_forbidden = rules.Has("new-" + std::string(VerdictName(ruled))) && !finding.story.is_note;
   finding.fatal = open && (is_forbidden || FailsAsCycle(finding, known, tried, rules));
   if (finding.story.is_note && finding.note.empty())
     finding.note = "it is only a note, because production would hardly meet its stress";

@@ -57,6 +57,7 @@ struct Judgement {
   std::optional<model::Basis> basis = {};
   std::vector<Violation> violations = {};
   std::vector<std::string> unchecked_guards = {};  // The ids of their findings.
+  std::vector<std::string> broken_guards = {};     // Of `gaps`: a guard names what the project does not have.
   // These come from times.h.
   std::vector<model::TrialPlan> repeats = {};  // They would decide a cell that is a gap so far.
   Overruns overruns = {};                      // The slower cells among `violations`.

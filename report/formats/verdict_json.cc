@@ -92,7 +92,7 @@ std::string ToJson(const gate::Judgement& judgement) {
                  {"story", one.story.words},
                  {"fatal", one.fatal},
                  {"happened_again", one.again == gate::Again::kHappened}};
-    if (one.story.condition) json["condition"] = ConditionText(*one.story.condition);
+    if (one.story.condition) json["condition"] = ConditionText(one.story);
     if (!one.story.production.empty()) json["production"] = one.story.production;
     if (one.may_be_old) json["may_be_old"] = true;
     if (!one.note.empty()) json["note"] = one.note;

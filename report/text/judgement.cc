@@ -65,7 +65,7 @@ std::string Lines(const gate::Finding& finding) {
   const auto add = [&](std::string_view line) {
     if (!line.empty()) text += fmt::format("{:<13}{}\n", "", OneLine(line));
   };
-  if (finding.story.condition) add(ConditionText(*finding.story.condition));
+  add(ConditionText(finding.story));
   add(ProductionText("", finding.story));
   if (finding.story.watched_ms > 0) add("observed for " + gate::Span(finding.story.watched_ms) + " after the trigger");
   if (finding.decision) add(DecisionText(finding));
@@ -85,8 +85,12 @@ std::string Listed(std::string_view head, const std::vector<std::string>& lines,
 
 // With the fatal findings that nobody could try again.
 std::vector<std::string> AllGaps(const Judgement& judgement) {
-  if (!judgement.other_build.empty()) return {judgement.other_build};
   std::vector<std::string> gaps;
+  if (!judgement.other_build.empty()) {
+    gaps = judgement.broken_guards;  // A campaign of the right build would not mend them.
+    gaps.insert(gaps.begin(), judgement.other_build);
+    return gaps;
+  }
   for (const gate::Finding& one : judgement.findings)
     if (one.fatal && (one.again == Again::kCannot || one.again == Again::kNotTried))
       gaps.push_back(fmt::format("{} would fail the build, but could not be tried again{}{}", one.story.id,
@@ -173,11 +177,11 @@ std::string Failure(const gate::Finding& bad, const std::string& pictures) {
         bad.expired ? "a decision expired, and the permanent failure is still there" : "a new permanent failure",
         OneLine(story.words), story.id);
   const std::string kind = story.is_metastable ? "metastable failure" : "outage";
-  return fmt::format(
-      "FAILED: {}: {}{}{}. See it happen: csnake repro {}",
-      bad.expired ? "a decision expired, and the " + kind + " is still there" : "a new " + kind, OneLine(story.words),
-      story.condition ? "; " + OneLine(ConditionText(*story.condition) + ProductionText("; ", story)) : "",
-      pictures.empty() ? "" : fmt::format(". Picture: {}/{}.svg", pictures, story.id), story.id);
+  return fmt::format("FAILED: {}: {}{}{}. See it happen: csnake repro {}",
+                     bad.expired ? "a decision expired, and the " + kind + " is still there" : "a new " + kind,
+                     OneLine(story.words),
+                     story.condition ? "; " + OneLine(ConditionText(story) + ProductionText("; ", story)) : "",
+                     pictures.empty() ? "" : fmt::format(". Picture: {}/{}.svg", pictures, story.id), story.id);
 }
 
 // Damage is no finding.
@@ -219,9 +223,11 @@ std::string_view ToName(Status status) {
   return "suppressed";
 }
 
-std::string ConditionText(const gate::Condition& condition) {
-  return fmt::format("only with {}, from {}{}", gate::KindText(condition), gate::LevelText(condition),
-                     condition.rough ? " or less" : "");
+std::string ConditionText(const gate::Story& outage) {
+  if (!outage.condition) return "";
+  const std::string stress = fmt::format("with {}, from {}{}", gate::KindText(*outage.condition),
+                                         gate::LevelText(*outage.condition), outage.condition->rough ? " or less" : "");
+  return gate::OutlastsStress(outage) ? "it begins " + stress + ", and lasts without that stress" : "only " + stress;
 }
 
 std::map<std::string, Judged> JudgedOf(const Judgement& judgement) {

@@ -12,8 +12,8 @@ namespace csnake::report {
 
 extern const gate::Wording kWording;
 
-// "only with a higher rate, from 60 % of the capacity".
-std::string ConditionText(const gate::Condition& condition);
+// "only with a higher rate, from 60 % of the capacity". Empty without a stress.
+std::string ConditionText(const gate::Story& outage);
 
 // All that a build log should tell, but the last line.
 std::string ToText(const gate::Judgement& judgement);

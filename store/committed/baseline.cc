@@ -10,6 +10,7 @@
 #include "config/input/fields.h"
 #include "config/input/read.h"
 #include "model/trials/cause.h"
+#include "store/committed/internal/diagnosis_entry.h"
 #include "store/committed/internal/keys.h"
 #include "store/upgrade/committed_files.h"
 #include "store/upgrade/former_ids.h"
@@ -77,12 +78,16 @@ Json StoryJson(const Story& story) {
   if (!story.keeps.empty())
     json["keeps"] = PlacesJson(std::span(story.keeps).first(std::min(kKeeps, story.keeps.size())));
   if (!story.tests.empty()) json["tests"] = story.tests;
-  if (story.condition) json["condition"] = ConditionJson(*story.condition);
+  if (story.condition)
+    json[story.verdict == model::Verdict::kConfirmed ? "begins_with" : "condition"] = ConditionJson(*story.condition);
   for (const TriggerKey& trigger : story.triggers) json["triggers"].push_back(TriggerJson(trigger));
   if (story.health) json["health"] = *story.health;
   if (story.by_chance) json["by_chance"] = true;
   if (story.crash) json["crash"] = *story.crash;
   if (story.may_be_outage) json["may_be_outage"] = true;
+  if (story.diagnosis) json["diagnosis"] = DiagnosisKeyJson(*story.diagnosis);
+  if (!story.id_by_signs.empty()) json["id_by_signs"] = story.id_by_signs;
+  if (story.diagnosis && !story.variant_ids.empty()) json["variant_ids"] = story.variant_ids;
   if (story.margin) json["scenario"] = ScenarioJson(*story.margin);
   return json;
 }
@@ -148,9 +153,11 @@ Result<Condition> ConditionFrom(const input::Node& node, const std::string& name
 }
 
 Result<Story> StoryFrom(const input::Node& node, const std::string& name) {
-  input::Fields fields(name, node,
-                       {"id", "verdict", "story", "prevented_by", "amplifier", "callers", "work", "loops", "keeps",
-                        "tests", "condition", "scenario", "triggers", "health", "by_chance", "crash", "may_be_outage"});
+  input::Fields fields(
+      name, node,
+      {"id",        "verdict", "story",         "prevented_by", "amplifier",   "callers",     "work",
+       "loops",     "keeps",   "tests",         "condition",    "scenario",    "triggers",    "health",
+       "by_chance", "crash",   "may_be_outage", "diagnosis",    "id_by_signs", "variant_ids", "begins_with"});
   fields.Require({"id", "verdict"});
   Story story{.id = fields.Word("id"),
               .verdict = VerdictFrom(fields),
@@ -164,18 +171,24 @@ Result<Story> StoryFrom(const input::Node& node, const std::string& name) {
               .callers = fields.Texts("callers"),
               .amplifier = PlaceIn(fields, "amplifier"),
               .by_chance = fields.Flag("by_chance"),
-              .may_be_outage = fields.Flag("may_be_outage")};
+              .may_be_outage = fields.Flag("may_be_outage"),
+              .id_by_signs = fields.Word("id_by_signs")};
   for (const input::Node& trigger : fields.List("triggers"))
     story.triggers.insert(fields.Take(TriggerFrom(trigger, name)));
+  story.variant_ids.insert_range(fields.Texts("variant_ids"));
   if (fields.Has("health")) story.health = fields.Number("health");
   if (story.health > 1) fields.Expected("health", "a share from 0 to 1");
   if (fields.Has("crash")) story.crash = fields.Flag("crash");
-  if (story.damage) fields.Require({"scenario"});
+  if (fields.Has("diagnosis")) story.diagnosis = fields.Take(DiagnosisKeyFrom(fields["diagnosis"], name));
+  if (story.damage || story.diagnosis || fields.Has("begins_with")) fields.Require({"scenario"});
   if (story.verdict == model::Verdict::kConditional)
     fields.Require({"condition", "scenario"});
   else if (fields.Has("condition"))
     fields.Complain(fields["condition"], "only a finding with the verdict `conditional` has a condition");
-  if (fields.Has("condition")) story.condition = fields.Take(ConditionFrom(fields["condition"], name));
+  if (fields.Has("begins_with") && fields.Text("verdict") != model::ToName(model::Verdict::kConfirmed))
+    fields.Complain(fields["begins_with"], "only a finding with the verdict `confirmed` has `begins_with`");
+  for (const char* key : {"condition", "begins_with"})
+    if (fields.Has(key)) story.condition = fields.Take(ConditionFrom(fields[key], name));
   if (fields.Has("scenario")) story.margin = fields.Take(ScenarioFrom(fields["scenario"], name));
   return fields.End(std::move(story));
 }
@@ -257,7 +270,10 @@ bool MayPassForDamage(const model::Confirmation& outage) { return model::ShowsNo
 
 std::vector<std::string> FormerIdsOutside(const Baseline& baseline, const Story& story) {
   std::vector<std::string> ids = story.former_ids;
-  std::erase_if(ids, [&](const std::string& id) { return std::ranges::count(baseline.stories, id, &Story::id) > 0; });
+  std::erase_if(ids, [&](const std::string& id) {
+    return std::ranges::any_of(baseline.stories,
+                               [&](const Story& one) { return one.id == id || one.id_by_signs == id; });
+  });
   return ids;
 }
 

@@ -13,6 +13,7 @@
 
 #include "model/findings/cycle.h"
 #include "model/status.h"
+#include "model/trials/diagnosis_key.h"
 #include "store/committed/scenario.h"
 
 namespace csnake::store {
@@ -31,7 +32,7 @@ struct Story {
   std::optional<Margin> margin = {};     // Of confirmed and conditional ones.
   std::vector<Place> prevented_by = {};  // The line to repair comes first. Empty: no knock-out has shown one.
   bool damage = false;                   // It is no metastable failure. Its verdict is kConfirmed, and it has a margin.
-  std::optional<Condition> condition = {};  // Of conditional ones, and of trials under a condition.
+  std::optional<Condition> condition = {};  // The stress that starts it. If it is confirmed, it lasts without.
 
   // Of an outage.
   std::vector<Place> work = {};           // The loops that take most extra time.
@@ -43,6 +44,10 @@ struct Story {
   bool by_chance = false;              // Some instances recovered from its trigger.
   std::optional<bool> crash = {};      // Of damage or a trial: a process is gone, or the system stands still.
   bool may_be_outage = false;          // Of damage: nobody has checked that nothing sustains it.
+  std::optional<model::DiagnosisKey> diagnosis = {};
+  std::string id_by_signs = {};  // Where its diagnosis has given it `id`: the id that it has without one.
+  // The ids that its other scenarios have without a diagnosis. They count only where it has one.
+  std::set<std::string> variant_ids = {};
   // The baseline file holds none of the rest.
   bool only_signs = false;  // Nothing in code tells it from other outages of its servers.
   bool shows_no_work = false;
@@ -53,10 +58,16 @@ struct Story {
   std::string production = {};               // When production would meet it, in words.
   int64_t watched_ms = 0;                    // These two are as in model::Confirmation.
   bool is_metastable = true;
-  bool is_suspicion = false;  // Of a trial: its service level was back.
+  bool is_suspicion = false;    // Of a trial: its service level was back.
+  std::string split_from = {};  // The id of the finding of which it is a part without its diagnosis.
 
   bool operator==(const Story&) const = default;
 };
+
+// Several flaws may share it.
+inline const std::string& IdBySigns(const Story& finding) {
+  return finding.id_by_signs.empty() ? finding.id : finding.id_by_signs;
+}
 
 // Of `keeps`, so many are stored and compared.
 inline constexpr size_t kKeeps = 12;

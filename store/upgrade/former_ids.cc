@@ -8,6 +8,7 @@
 #include "model/ids.h"
 #include "model/runs/activity.h"
 #include "model/trials/cause.h"
+#include "model/trials/diagnosis_key.h"
 
 namespace csnake::store {
 namespace {
@@ -43,6 +44,16 @@ std::vector<std::string> IdsOfOtherLoops(const model::Catalogue& catalogue, cons
   return ids;
 }
 
+// No finding has the id, or would have it without its diagnosis.
+bool IsFree(const model::Catalogue& catalogue, const model::Findings& findings, const std::string& id) {
+  const auto would_have = [&](const model::Confirmation& outage) {
+    return !model::FingerprintOfDiagnosis(catalogue, outage).empty() &&
+           id == "c-" + model::FingerprintOfVariant(catalogue, outage).substr(0, 12);
+  };
+  return std::ranges::count(findings.clusters, id, &model::Cluster::id) == 0 &&
+         std::ranges::none_of(findings.confirmations, would_have);
+}
+
 }  // namespace
 
 model::Confirmation WithoutProcessorTime(model::Confirmation outage) {
@@ -65,8 +76,7 @@ std::vector<std::string> FormerIdsOf(const model::Catalogue& catalogue, const mo
   // A decision about a variant that needs stress excuses no outage that counts more.
   for (const model::Confirmation& variant : outage.variants)
     if (const std::string id = "c-" + model::FingerprintOfVariant(catalogue, variant).substr(0, 12);
-        variant.IsConditional() == outage.IsConditional() &&
-        std::ranges::count(findings.clusters, id, &model::Cluster::id) == 0)
+        variant.BeginsUnderStress() == outage.BeginsUnderStress() && IsFree(catalogue, findings, id))
       ids.push_back(id);
   // An id goes to the first finding of a soak that may have had it, so that a decision on it hides no second one.
   const auto is_first = [&](const auto& had_it) {
@@ -81,8 +91,7 @@ std::vector<std::string> FormerIdsOf(const model::Catalogue& catalogue, const mo
     const auto has_signs = [&](const model::Confirmation& other) {
       return other.prevented_by.empty() && model::FingerprintOfSigns(WithoutProcessorTime(other)) == signs;
     };
-    if ((outage.amplifier || before.work != outage.work) &&
-        std::ranges::count(findings.clusters, id, &model::Cluster::id) == 0 && is_first(has_signs))
+    if ((outage.amplifier || before.work != outage.work) && IsFree(catalogue, findings, id) && is_first(has_signs))
       ids.push_back(id);
     return ids;
   }
@@ -90,7 +99,7 @@ std::vector<std::string> FormerIdsOf(const model::Catalogue& catalogue, const mo
     const auto has_loop = [&](const model::Confirmation& other) {
       return std::ranges::count(IdsOfOtherLoops(catalogue, findings, other, loops), id) > 0;
     };
-    if (std::ranges::count(findings.clusters, id, &model::Cluster::id) == 0 && is_first(has_loop)) ids.push_back(id);
+    if (IsFree(catalogue, findings, id) && is_first(has_loop)) ids.push_back(id);
   }
   const std::string line = model::FingerprintOfLine(outage);
   const auto has_line = [&](const model::Confirmation& other) {

@@ -149,5 +149,15 @@ TEST(Guard, WhoseEventWasRenamedIsAGap) {
   }
 }
 
+TEST(Guard, WhoseSoakIsMisspeltIsNamedInAReportOnAnotherBuildToo) {
+  const Guard guard{.id = "c-aa", .setup = {"writres", {}}, .trigger = {.event = "restart"}};
+  for (const char* other_build : {"", "the server was rebuilt"}) {
+    Judgement judgement{.other_build = other_build};
+    DueGuards({.guards = {guard}, .soaks = {{{"writers", {}}, {"restart"}}}}, {}, {}, {}, {}, judgement);
+    EXPECT_TRUE(
+        VerdictOf(judgement).gaps.back().starts_with("the guard c-aa could not run: csnake.yml has no soak writres"));
+  }
+}
+
 }  // namespace
 }  // namespace csnake::gate
