@@ -295,6 +295,7 @@ Json DamageJson(const model::Catalogue& catalogue, std::span<const model::Damage
     damage.push_back({{"name", one.setup.name},
                       {"settings", SettingsJson(one.setup)},
                       {"trigger", TriggerJson(one.trigger)},
+                      {"other_triggers", ArrayOf(one.others, TriggerJson)},
                       {"why", one.why},
                       {"watched_ms", one.watched_ns / 1'000'000},
                       {"log", LogJson(one.log)},

@@ -1,11 +1,13 @@
 #include "report/text/brief.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cstdint>
 #include <cstdlib>
 #include <initializer_list>
+#include <ranges>
 
 #include "model/runs/activity.h"
 #include "model/trials/cause.h"
@@ -190,8 +192,14 @@ Brief BriefOf(const Catalogue& catalogue, const Confirmation& outage) {
 }
 
 Brief BriefOf(const Catalogue& catalogue, const model::Damage& damage) {
-  Brief brief = BriefFrom(Sentences({WordsOf(catalogue, damage) + ".", WatchSentence(damage.watched_ns, "")}),
-                          damage.setup, damage.diagnosis.get(), "");
+  std::string happened = Sentences({WordsOf(catalogue, damage) + ".", WatchSentence(damage.watched_ns, "")});
+  const auto phrase = [&](const model::Trigger& trigger) {
+    return TriggerPhrase(catalogue, trigger, true) + TriggerPlace(catalogue, trigger);
+  };
+  if (!damage.others.empty())
+    happened += fmt::format(" The same failure follows {}.",
+                            fmt::join(damage.others | std::views::transform(phrase), ", and "));
+  Brief brief = BriefFrom(std::move(happened), damage.setup, damage.diagnosis.get(), "");
   if (!damage.prevented_by.empty())
     brief.fix = "Begin with " + ConditionOf(catalogue, damage.prevented_by.front().fault).Whole() + ".";
   return brief;

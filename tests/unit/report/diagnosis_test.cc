@@ -95,6 +95,9 @@ TEST(Diagnosis, APermanentFailureHasAllOfItsDiagnosis) {
               AllOf(HasSubstr("does not recover after the event `crash db`, in 2 of 2 trials"),
                     HasSubstr("A process of `db` has ended (observed). It fails when `db` gets the error `open wal:"),
                     HasSubstr("not tried: the kernel refused it"), Not(HasSubstr("No diagnosis"))));
+  sample.findings.damage.front().others = {{.event = "kill db"}};
+  EXPECT_THAT(cli::DamageText(sample.catalogue, sample.findings.damage), HasSubstr("follows the event `kill db`."));
+  EXPECT_EQ(DamageJson(sample.catalogue, sample.findings.damage).at(0).at("other_triggers").size(), 1U);
   sample.findings.damage.front().diagnosis.reset();
   EXPECT_THAT(cli::DamageText(sample.catalogue, sample.findings.damage), HasSubstr("`csnake soak --diagnose`"));
   EXPECT_TRUE(DamageJson(sample.catalogue, sample.findings.damage).at(0).at("diagnosis").is_null());
