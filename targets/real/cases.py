@@ -1,6 +1,7 @@
 """The folders of the cases, and what they need from the machine."""
 import re
 import shutil
+import subprocess
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -11,7 +12,25 @@ class BenchError(Exception):
 
 def install_command(package: str) -> str:
     channel, _, name = package.rpartition("::")
+    if channel == "source":
+        return f"build {name.replace('=', ' ')} as the README of the case says, and put it first in PATH"
     return f"micromamba install -c {channel} {name}" if channel else f"apt-get install {name}"
+
+
+def unmet(need: str) -> str:
+    """What is wrong with a line of `needs`, which is PACKAGE FILE, or PACKAGE PROGRAM OPTION VERSION_PATTERN."""
+    package, file, *version = need.split(maxsplit=3)
+    if not (Path(file).exists() if file.startswith("/") else shutil.which(file)):
+        return f"{file}: {install_command(package)}"
+    if not version:
+        return ""
+    option, pattern = version
+    answer = subprocess.run([file, option], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                            text=True, check=False).stdout
+    if re.search(pattern, answer, re.MULTILINE):
+        return ""
+    first_line = answer.strip().partition("\n")[0]
+    return f"another version of {file}, for {shutil.which(file)} says `{first_line}`: {install_command(package)}"
 
 
 @dataclass(frozen=True)
@@ -34,9 +53,8 @@ class Case:
         return any(expect.search(line) for line in log)
 
     def missing(self) -> list[str]:
-        needs = [line.split() for line in (self.folder / "needs").read_text().splitlines()]
-        return [f"{self.name} needs {file}: {install_command(package)}" for package, file in needs
-                if not (Path(file).exists() if file.startswith("/") else shutil.which(file))]
+        needs = (self.folder / "needs").read_text().splitlines()
+        return [f"{self.name} needs {what}" for what in map(unmet, needs) if what]
 
     def copy_into(self, out: Path) -> "Case":
         """The copy has no links, and no campaign that would give the search a head start."""
