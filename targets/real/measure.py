@@ -1,4 +1,4 @@
-"""Runs csnake in the copy of one case: its search, and guards."""
+"""Runs csnake in the copy of one case: its search, its diagnoses, and guards."""
 import json
 import os
 import signal
@@ -14,7 +14,9 @@ from cases import BenchError, Case
 POLL_S = 5  # Reading the findings takes some tenths of a second from the search.
 RECOVERS, STAYS_DOWN = "recovers", "stays down"
 GUARD_ANSWERS = {0: RECOVERS, 1: STAYS_DOWN, 3: "inconclusive"}
-SEARCH_EXITS = (0, 1, 3, 130)
+SOAK_EXITS = (0, 1, 3)
+SEARCH_EXITS = (*SOAK_EXITS, 130)
+WITH_CURE_FILE = "with-cure.json"  # The answers of the guards that ran after the search, by the id of their finding.
 
 
 @dataclass
@@ -27,6 +29,13 @@ class Finding:
     with_cure: str = ""  # The answer of its guard, if that ran.
     size: str = ""  # The result of the check at a larger size, if the finding needs that check.
     guard: str = ""  # Of damage: the text of its guard file.
+    diagnosis: dict[str, Any] | None = None
+    awaits_diagnosis: bool = False  # This csnake makes diagnoses, and has made none for it yet.
+
+    def take_diagnosis(self, outage: dict[str, Any]) -> "Finding":
+        self.diagnosis = outage.get("diagnosis")
+        self.awaits_diagnosis = "diagnosis" in outage and self.diagnosis is None
+        return self
 
 
 @dataclass
@@ -49,6 +58,10 @@ def size_of(check: dict[str, Any] | None) -> str:
     if check is None:
         return ""
     return "open" if check["open"] else str(check["result"]) + (", a note" if check["note"] else "")
+
+
+def jobs_flag(jobs: int | None) -> list[str]:
+    return [f"--jobs={jobs}"] if jobs else []
 
 
 @dataclass(frozen=True)
@@ -86,7 +99,7 @@ class CSnake:
     def findings(self) -> list[Finding]:
         listed = json.loads(self.ask("cycles", "--json"))
         return [Finding(one["id"], one["verdict"], one["story"], self.shows_loop(one["soak"]),
-                        size=size_of(one["soak"].get("larger_size")))
+                        size=size_of(one["soak"].get("larger_size"))).take_diagnosis(one["soak"])
                 for one in listed["clusters"] if one["verdict"] in ("confirmed", "conditional")] + self.damage(listed)
 
     def shows_loop(self, outage: dict[str, Any]) -> bool:
@@ -100,8 +113,23 @@ class CSnake:
             guard = {"version": 1, "finding": "c-000000000000", "story": one["why"], "soak": one.get("name"),
                      "event": event, "length_ms": length_ms}
             found.append(Finding(f"after-{event}".replace(" ", "-"), "damage", f"After `{event}`: {one['why']}",
-                                 "log" in one and self.shows_loop(one), guard=json.dumps(guard)))
+                                 "log" in one and self.shows_loop(one), guard=json.dumps(guard)).take_diagnosis(one))
         return found
+
+    def stored_finding(self) -> Finding | None:
+        """The finding that the search counted, or else the first that shows the loop and whose guard has not run."""
+        file = self.case.folder / WITH_CURE_FILE
+        answers = json.loads(file.read_text()) if file.exists() else {}
+        showing = [one for one in self.findings() if one.shows_loop]
+        for one in showing:
+            one.with_cure = answers.get(one.id, "")
+        return next((one for answer in (RECOVERS, "") for one in showing if one.with_cure == answer), None)
+
+    def diagnose(self, jobs: int | None) -> None:
+        with self.start("diagnose", "soak", "--diagnose", *jobs_flag(jobs)) as process:
+            code = process.wait()
+        if code not in SOAK_EXITS:
+            raise BenchError(f"csnake soak --diagnose ended with {code}; see {self.case.folder / 'diagnose.log'}")
 
     def trials(self) -> list[dict[str, Any]]:
         return [json.loads(line) for line in self.ask("runs", "--json").splitlines()]
@@ -124,7 +152,8 @@ def follow(csnake: CSnake, process: subprocess.Popen[bytes], stop: bool) -> tupl
                 showing = [one for one in csnake.findings() if one.shows_loop]
                 ids = [one.id for one in showing] + [trial["id"] for trial in csnake.trials()]
                 seen = dict.fromkeys(ids, seconds) | seen
-                is_done, known_bytes = any(one.size != "open" for one in showing), size
+                is_done = any(one.size != "open" and not one.awaits_diagnosis for one in showing)
+                known_bytes = size
     return seen, seconds
 
 
@@ -134,7 +163,7 @@ def share_outside(trials: list[dict[str, Any]], seconds: float, places: int) -> 
 
 def search(csnake: CSnake, flags: list[str], stop: bool, jobs: int | None) -> Result:
     folder = csnake.case.folder
-    with csnake.start("soak", "soak", "--json", *flags, *([f"--jobs={jobs}"] if jobs else [])) as process:
+    with csnake.start("soak", "soak", "--json", *flags, *jobs_flag(jobs)) as process:
         seen, seconds = follow(csnake, process, stop)
     if process.returncode not in SEARCH_EXITS:
         raise BenchError(f"the search ended with {process.returncode}; see {folder / 'soak.log'}")
@@ -158,4 +187,5 @@ def search(csnake: CSnake, flags: list[str], stop: bool, jobs: int | None) -> Re
             else:
                 csnake.ask("guard", one.id)
             one.with_cure = csnake.guard(file, "cured.yml")
+    (folder / WITH_CURE_FILE).write_text(json.dumps({one.id: one.with_cure for one in findings if one.with_cure}))
     return result

@@ -6,14 +6,17 @@ import subprocess
 import tempfile
 import unittest
 from pathlib import Path
+from typing import Any
 from unittest import mock
 
+import causes
 import measure
 import table
 from cases import Case, choose
 
 HERE = Path(__file__).resolve().parent
 FAKE = """#!/bin/sh
+[ "$2" != --diagnose ] || { cp diagnosed findings || exit 2; exit 1; }
 case $1 in
   soak) trap 'exit 130' INT
         echo '{"damage": [{"trigger": {"event": "crash a"}, "why": "a is gone"}]}'
@@ -25,12 +28,69 @@ case $1 in
   --config) exit "$(cat "$2")";;
 esac
 """
+CAUSE = {"labels": "model-labelled", "shapes": ["repeats"], "nodes": ["a"], "cause": "It never ends.",
+         "failing_steps": ["log a - .*again", "close a b"], "functions": ["retry"], "go_functions": [],
+         "cure": {"kind": "restart", "node": "a"}}
+
+
+def remedy(kind: str, recovered: int, of: int) -> dict[str, Any]:
+    return {"kind": kind, "node": "a", "peer": "", "recovered": recovered, "of": of, "is_cure": recovered > 1}
+
+
+def named(*symbols: str) -> list[dict[str, Any]]:
+    return [{"stack": [{"function": symbol}, {"function": "retry"}]} for symbol in symbols]
+
+
+def diagnosis(**changes: object) -> dict[str, Any]:
+    """It is right in every point, but for the changes."""
+    steps = [{"kind": "connect", "node": "a", "peer": "b", "text": "", "fails": False},
+             {"kind": "log", "node": "a", "peer": "", "text": "try | <again>", "fails": True}]
+    return {"shape": "repeats", "node": "a", "failing": steps, "functions": named("retry"),
+            "remedies": [remedy("pause_load", 0, 1), remedy("restart", 2, 2)], "complete": True, "real_s": 12,
+            **changes}
+
+
+def findings_with(*diagnoses: dict[str, Any] | None) -> str:
+    return json.dumps({"clusters": [{"id": f"c-{n}", "verdict": "confirmed", "story": "",
+                                     "soak": {"log": [{"text": "try # again"}], "diagnosis": one}}
+                                    for n, one in enumerate(diagnoses, 1)]})
+
+
+class ScoreTest(unittest.TestCase):
+    def score(self, **changes: object) -> causes.Score:
+        return causes.score(causes.Cause(**CAUSE), diagnosis(**changes))
+
+    def test_shape_node_and_failing_step_must_all_be_right(self) -> None:
+        close = {"kind": "close", "node": "a", "peer": "b", "text": "", "fails": True}
+        self.assertTrue(self.score().is_located)
+        self.assertTrue(self.score(failing=[close]).is_located)
+        for wrong in ({"shape": "waits"}, {"node": "b"}, {"failing": [close | {"kind": "closed"}]},
+                      {"failing": [close | {"fails": False}]}):
+            self.assertFalse(self.score(**wrong).is_located, wrong)
+
+    def test_only_the_first_three_functions_count_and_not_their_callers(self) -> None:
+        for symbol in "retry.part.0", "net::retry(int)", "example.org/net.retry":
+            self.assertTrue(self.score(functions=named("x", "y", symbol)).function.is_right, symbol)
+        for symbols in ["x", "y", "z", "retry"], ["log_retry"], ["retry_later"], []:
+            self.assertFalse(self.score(functions=named(*symbols)).function.is_right, symbols)
+
+    def test_that_no_remedy_works_is_proved_only_when_each_has_failed(self) -> None:
+        failed = remedy("pause_load", 0, 1)
+        self.assertEqual(self.score(remedies=[failed]).cure, causes.Answer("no remedy works", True))
+        self.assertFalse(self.score(remedies=[failed], complete=False).cure.is_right)
+        for remedies in [], [failed, remedy("reset", 0, 0)], [failed, remedy("restart", 1, 2)]:
+            self.assertFalse(self.score(remedies=remedies).cure.is_right, remedies)
+
+    def test_a_cure_is_compared_with_the_expected_one(self) -> None:
+        self.assertTrue(self.score().cure_as_expected)
+        for other in remedy("empty", 2, 2), remedy("restart", 2, 2) | {"node": "b"}, remedy("restart", 0, 1):
+            self.assertFalse(self.score(remedies=[other]).cure_as_expected, other)
 
 
 class RunTest(unittest.TestCase):
     def setUp(self) -> None:
         self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        for file in "run", "cases.py", "measure.py", "table.py":
+        for file in "run", "cases.py", "causes.py", "diagnosis_table.py", "measure.py", "table.py":
             shutil.copy(HERE / file, self.root)
         self.fake = self.root / "csnake"
         self.fake.write_text(FAKE)
@@ -40,7 +100,7 @@ class RunTest(unittest.TestCase):
         """Each configuration holds the exit code of its guard."""
         found = {"id": "c-1", "verdict": "conditional", "story": "a story", "soak": {"log": [{"text": "try # again"}]}}
         usual = {"csnake.yml": "1", "cured.yml": "0", "expect": "try . again\n", "needs": "dash sh\n",
-                 "findings": json.dumps({"clusters": [found]})}
+                 "findings": json.dumps({"clusters": [found]}), "cause.json": json.dumps(CAUSE)}
         (self.root / name).mkdir()
         for file, text in (usual | files).items():
             (self.root / name / file).write_text(text)
@@ -86,6 +146,57 @@ class RunTest(unittest.TestCase):
         with mock.patch.object(measure, "POLL_S", 0.05):
             self.assertTrue(measure.search(csnake, [], stop=True, jobs=1).counted)
 
+    def test_the_search_does_not_stop_before_the_diagnosis(self) -> None:
+        csnake = measure.CSnake(str(self.fake), self.case("a", {"endless": ""}))
+        readings = [[measure.Finding("c-1", "confirmed", "", True).take_diagnosis({"diagnosis": one})]
+                    for one in (None, None, diagnosis())]
+        with (mock.patch.object(measure, "POLL_S", 0.05), csnake.start("soak", "soak") as process,
+              mock.patch.object(measure.CSnake, "stored_bytes", side_effect=[1, 2, 3]),
+              mock.patch.object(measure.CSnake, "findings", side_effect=readings) as read):
+            measure.follow(csnake, process, stop=True)
+        self.assertEqual(read.call_count, 3)
+
+    def test_a_search_scores_the_diagnoses_of_the_cases_that_it_finds(self) -> None:
+        self.case("good", {"findings": findings_with(diagnosis())})
+        self.case("late", {"findings": findings_with(None)})
+        self.case("secret", {"findings": findings_with(diagnosis(node="b", functions=[])), "held-back": ""})
+        self.case("uncured", {"findings": findings_with(diagnosis()), "cured.yml": "1"})
+        searched = self.bench(1)
+        known, held_back = searched.split("held-back cases")
+        for text in (r"| good | right: repeats | right: a | right: log a - try \| \<again> | right: retry | "
+                     "proved: restart a | 12 |", "| late | no diagnosis |", "all right in 1 of 2", "proved in 1."):
+            self.assertIn(text, known)
+        for text in "WRONG: b", "all right in 0 of 1", "0 of 1, of which 1 named none", "to score in uncured":
+            self.assertIn(text, held_back)
+        self.assertTrue(searched.endswith(self.bench(1, "--score")))
+
+    def test_stored_campaigns_are_diagnosed_anew(self) -> None:
+        self.case("a", {"diagnosed": findings_with(diagnosis(shape="waits"), diagnosis()), "findings": findings_with()})
+        self.case("b", {})
+        self.case("never-searched", {})
+        self.bench(1, "a", "b")
+        self.assertIn("no finding to score in a", self.bench(1, "--score"))
+        self.assertRegex(self.bench(2, "--diagnose"), r"(?s)a \(guard not run\) \| WRONG: waits.*b was not scored.* 2;")
+        (self.root / "out/a" / measure.WITH_CURE_FILE).write_text('{"c-2": "recovers"}')
+        self.assertIn("| a | right: repeats", self.bench(0, "--score", "a"))
+        self.assertIn("no campaign of never-searched", self.bench(2, "--score", "a", "never-searched"))
+
+    def test_the_diagnosis_of_a_hang_is_scored(self) -> None:
+        hang = {"trigger": {"event": "stop a"}, "why": "", "log": [{"text": "try # again"}], "diagnosis": diagnosis()}
+        self.case("hang", {"findings": json.dumps({"clusters": [], "damage": [hang]})})
+        self.assertIn("| hang | right: repeats", self.bench(0))
+
+    def test_a_bad_cause_or_diagnosis_is_named(self) -> None:
+        self.case("a", {"cause.json": json.dumps(CAUSE | {"failing_steps": ["("]})})
+        self.case("b", {"findings": findings_with({"shape": "waits"})})
+        self.assertRegex(self.bench(2), "(?s)a/cause.json cannot be read.*b was not scored.* lacks the field 'node'")
+
+    def test_a_program_must_have_the_version_with_the_bug(self) -> None:
+        right = self.case("a", {"needs": "source::echo=2.1 echo 2.1 ^2\\.1$\n"})
+        self.case("b", {"needs": "source::echo=2.1 echo 2.0 ^2\\.1$\n"})
+        self.assertEqual(right.missing(), [])
+        self.assertRegex(self.bench(2), "b needs another version of echo.* says `2.0`: build echo 2.1 as the README")
+
     def test_a_proof_needs_the_outage_and_the_cure(self) -> None:
         self.case("good", {})
         self.case("healthy", {"csnake.yml": "0"})
@@ -110,6 +221,10 @@ class RunTest(unittest.TestCase):
         for case in choose(HERE, []):
             for file in "README.md", "guard.yml", "needs":
                 self.assertTrue((case.folder / file).is_file(), case.folder / file)
+            cause, soak = causes.read_cause(case), (case.folder / "csnake.yml").read_text()
+            self.assertLessEqual(set(cause.shapes), {"repeats", "waits", "overloaded"}, case.name)
+            for node in set(cause.nodes) - {"the load"}:
+                self.assertIn(f"- name: {node.rstrip('123')}\n", soak, case.name)
             has_line = "No log line repeats" not in (case.folder / "README.md").read_text()
             self.assertNotEqual(case.is_shown_by([""]), has_line, case.name)
             plain, cured = (set((case.folder / file).read_text().splitlines()) for file in ("csnake.yml", "cured.yml"))
