@@ -11,7 +11,7 @@
   let pointed = $state<Parameters<Handlers['point']>[0]>();
 
   $effect(() => {
-    void theme.theme;
+    void theme.isDark;
     if (!element || width === 0) return;
     const plot = plotRow(element, width, height, row, span, { zoom, choose, point: (values) => { pointed = values; } });
     return () => plot.destroy();

@@ -1,6 +1,7 @@
-<!-- Groups of rows under one time axis, with the faults shaded. A drag zooms all rows. -->
+<!-- Groups of rows under one time axis, with the faults shaded. A drag zooms all rows, and the address keeps the zoom. -->
 <script lang="ts">
   import Phrase from '../marks/phrase.svelte';
+  import { route } from '../state/route.svelte';
   import { theme } from '../state/theme.svelte';
   import { gutter, plotAxis } from './plot';
   import RowView from './row.svelte';
@@ -8,14 +9,18 @@
 
   interface Props { groups: Group[]; whole: Span; faults: Span[]; moment?: number; choose?: (seconds: number) => void }
   let { groups, whole, faults, moment, choose = () => {} }: Props = $props();
-  let zoomed = $state.raw<Span>();
+  const zoom = $derived(route.query.get('zoom') ?? '');
+  const zoomed = $derived.by(() => {
+    const [from = NaN, to = NaN] = zoom.split('~').map(Number);
+    return Number.isFinite(to - from) && from < to ? { from, to } : undefined;
+  });
   let axis = $state<HTMLElement>();
   let width = $state(0);
   const span = $derived(zoomed ?? whole);
   const percent = (seconds: number) => (100 * seconds) / (span.to - span.from);
 
   $effect(() => {
-    void theme.theme;
+    void theme.isDark;
     if (!axis || width === 0) return;
     const plot = plotAxis(axis, width, span);
     return () => plot.destroy();
@@ -28,7 +33,7 @@
 
 <div class="timeline" role="group" aria-label="The soak trial over time">
   <div class="lane top">
-    <p class="muted">{#if zoomed}<button onclick={() => { zoomed = undefined; }}>Show the whole trial</button>{:else}Time from the trigger{/if}</p>
+    <p class="muted">{#if zoomed}<button onclick={() => route.change({ zoom: undefined })}>Show the whole trial</button>{:else}Time from the trigger{/if}</p>
     <div class="axis" role="img" aria-label="Time axis" bind:this={axis} bind:clientWidth={width}></div>
   </div>
   {#each groups as group, i (i)}
@@ -40,7 +45,7 @@
         {#if moment !== undefined}{@render shade({ from: moment, to: moment }, 'moment')}{/if}
       </div>
       {#each group.rows as row, k (k)}
-        <RowView {row} {span} {width} height={group.rows.length > 1 ? 34 : 50} {choose} zoom={(chosen) => { zoomed = chosen; }} />
+        <RowView {row} {span} {width} height={group.rows.length > 1 ? 34 : 50} {choose} zoom={({ from, to }) => route.change({ zoom: `${from.toFixed(3)}~${to.toFixed(3)}` })} />
       {/each}
     </div>
   {/each}

@@ -1,7 +1,7 @@
 <!-- Two tests meet at one fault: was it the same situation? Callers and branch outcomes side by side, differences marked. -->
 <script lang="ts">
   import type { Meeting, Situation } from '../api/answers';
-  import { shortName } from '../words/phrases';
+  import { asWritten, shortName } from '../words/phrases';
   let { meeting }: { meeting: Meeting } = $props();
 
   const outcomes = (situation?: Situation) =>
@@ -24,7 +24,7 @@
           {#each side.situation.branches as branch, i (i)}
             {const other = $derived(side.other.get(`${branch.function}:${branch.line}:${branch.condition}`))}
             <li class={{ differs: other !== undefined && other !== branch.taken }}>
-              <span class="muted">line {branch.line}</span> <code>{branch.condition}</code> was <strong>{branch.taken ? 'true' : 'false'}</strong>
+              <span class="muted">line {branch.line}</span> <code>{asWritten(branch.condition)}</code> was <strong>{branch.taken ? 'true' : 'false'}</strong>
             </li>
           {:else}<li class="muted">No branch was recorded on the way.</li>{/each}
         </ul>

@@ -6,6 +6,7 @@ import { coloursOf, css, type Colours } from '../state/colours';
 import { nameOf } from '../words/phrases';
 import { Camera, type Box } from './camera';
 import { Ink } from './ink';
+import { aboveOrBelow, around, boxOfDot, outside, take, type Disc } from './labels';
 import { sceneOf, type Scene, type View } from './scene';
 import { labelOf, type World } from './world';
 
@@ -21,6 +22,8 @@ const beside = 2.5;  // So far an arrow keeps to its right: the way back has roo
 const frame = 8;  // Milliseconds that the arrows of one may take.
 const rest = 150;  // Milliseconds without a move, after which a picture that was slid is drawn anew.
 const named = 1.9;  // From this scale on faults have room for their names.
+const mostNames = 300;
+const smallComponent = 90;  // Pixels of radius, up to which all of its faults may have their names beside it.
 
 // Every 64th, then their neighbours, and so on: any beginning of it is a fair sample.
 function spread(arrows: number[]): number[] {
@@ -40,6 +43,7 @@ export class MapCanvas {
   #scene: Scene;
   #loop: number[] = [];
   #pointed = -1;  // The node under the pointer.
+  #chosen = -1;  // The fault that the list beside the map tells about.
   #frame = 0;
   #resting = 0;
   #stale = true;  // The camera or the scene changed since the ink was laid.
@@ -53,7 +57,8 @@ export class MapCanvas {
     this.#listen();
   }
 
-  show(view: View): void {
+  show(view: View, chosen = -1): void {
+    this.#chosen = chosen;
     this.#colours = coloursOf(this.element);  // The theme may be another.
     this.#scene = sceneOf(this.map, this.world, view);
     this.#arrows.arrows = spread(this.#scene.drawn);
@@ -139,7 +144,6 @@ export class MapCanvas {
     this.#frame ||= requestAnimationFrame(() => this.#draw());
   }
 
-  #isFault(node: number): boolean { return node < this.map.faults.length; }
   #placeOf(node: number): { x: number; y: number; size: number } {
     const { x, y, components } = this.world, component = components[node - this.map.faults.length], { scale } = this.#camera;
     const at = component ?? { x: x[node]!, y: y[node]! };
@@ -259,35 +263,56 @@ export class MapCanvas {
     });
   }
 
-  // The most telling first; one that would cover another is left out until there is room.
+  // The most telling first; one that would cover a dot or another name is left out until there is room.
   #drawNames(): void {
-    const { components } = this.world, { width, height, scale } = this.#camera, { found, nodeOf } = this.#scene, taken: Box[] = [], first = this.map.faults.length;
-    const faultName = (fault: number, always: boolean) => {
+    const { components, componentOf } = this.world, { width, height, scale } = this.#camera, { found, nodeOf } = this.#scene, first = this.map.faults.length;
+    const dots = new Map<number, Disc>();
+    nodeOf.forEach((node, fault) => {
+      if (node !== fault) return;
       const { x, y, size } = this.#placeOf(fault);
-      if (x > 0 && y > 0 && x < width && y < height) this.#write(nameOf(this.map.faults[fault]!), x + Math.max(4, size) + 5, y, false, always ? [] : taken, taken);
+      if (x > 0 && y > 0 && x < width && y < height) dots.set(fault, { x, y, size: Math.max(4, size) });
+    });
+    const taken: Box[] = [...dots.values()].map(boxOfDot);
+    const faultName = (fault: number, always: boolean) => {
+      const dot = dots.get(fault), home = this.#placeOf(first + componentOf[fault]!), text = nameOf(this.map.faults[fault]!);
+      if (!dot) return;
+      const room = this.#widthOf(text, false), near = take(around(dot, room), taken);
+      const box = near ?? (always || home.size < smallComponent ? take(outside(dot, home, room), taken) : undefined);
+      if (box) this.#write(text, box, near ? undefined : dot);
     };
-    new Set([...this.#loop, ...(this.#pointed >= 0 && this.#isFault(this.#pointed) ? [this.#pointed] : [])]).forEach((fault) => faultName(fault, true));
+    const telling = new Set([this.#pointed, this.#chosen, ...this.#loop].filter((node) => dots.has(node)));
+    telling.forEach((fault) => faultName(fault, true));
     const order = components.map((_, i) => i).filter((i) => found[i]!.length > 0).sort((a, b) => components[b]!.radius - components[a]!.radius);
     for (const i of order) {
-      const { x, y, size } = this.#placeOf(first + i), text = `${labelOf(components[i]!.name)} · ${found[i]!.length}`;
-      this.#write(text, x, y - size - 9, true, taken, taken) || this.#write(text, x, y + size + 9, true, taken, taken);
+      const text = `${labelOf(components[i]!.name)} · ${found[i]!.length}`, box = take(aboveOrBelow(this.#placeOf(first + i), this.#widthOf(text, true)), taken);
+      if (box) this.#write(text, box);
     }
-    if (scale >= named) nodeOf.forEach((node, fault) => { if (node === fault && taken.length < 300) faultName(fault, false); });
+    if (scale >= named) for (const fault of dots.keys()) if (!telling.has(fault) && taken.length < dots.size + mostNames) faultName(fault, false);
   }
 
-  // Beside a fault, or in the middle over a component. False: it would cover one of `others`.
-  #write(text: string, x: number, y: number, isComponent: boolean, others: Box[], taken: Box[]): boolean {
-    const context = this.#context;
-    context.font = isComponent ? '600 12px Inter, system-ui, sans-serif' : '11px ui-monospace, Menlo, monospace';
-    const width = context.measureText(text).width, left = isComponent ? x - width / 2 : x;
-    const box = { left: left - 3, top: y - 8, right: left + width + 3, bottom: y + 8 };
-    if (others.some((other) => box.left < other.right && other.left < box.right && box.top < other.bottom && other.top < box.bottom)) return false;
-    taken.push(box);
+  // It also sets the font for #write().
+  #widthOf(text: string, isComponent: boolean): number {
+    this.#context.font = isComponent ? '600 12px Inter, system-ui, sans-serif' : '11px ui-monospace, Menlo, monospace';
+    return this.#context.measureText(text).width + 6;
+  }
+
+  // `from`: a line leads from this dot to the name.
+  #write(text: string, { left, top, right, bottom }: Box, from?: Disc): void {
+    const context = this.#context, y = (top + bottom) / 2;
+    if (from) {
+      context.strokeStyle = css(this.#colours.muted, 0.6);
+      context.lineWidth = 1;
+      context.setLineDash([1, 2]);
+      context.beginPath();
+      context.moveTo(from.x, from.y);
+      context.lineTo(from.x < left ? left : right, y);
+      context.stroke();
+      context.setLineDash([]);
+    }
     context.fillStyle = css(this.#colours.surface, 0.8);
-    context.fillRect(box.left, box.top, box.right - box.left, box.bottom - box.top);
+    context.fillRect(left, top, right - left, bottom - top);
     context.fillStyle = css(this.#colours.text);
     context.textBaseline = 'middle';
-    context.fillText(text, left, y);
-    return true;
+    context.fillText(text, left + 3, y);
   }
 }

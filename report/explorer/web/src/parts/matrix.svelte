@@ -25,7 +25,7 @@
               {:else if cell}
                 <a href={href(`trials/${cell.trials[0]}`)}><strong>{cell.words}</strong> {cell.times}</a>
                 {#each cell.trials.slice(1) as trial, k (k)}<a class="more" href={href(`trials/${trial}`)} aria-label="Trial {k + 2}">{k + 2}</a>{/each}
-              {/if}
+              {:else}<span class="muted">not tried</span>{/if}
               {#if isSlower(r, i)}<br /><strong>clearly longer</strong>{/if}
               {#if cell?.note}<br />{cell.note}{/if}
             </td>
@@ -34,6 +34,12 @@
       {/each}
     </tbody>
   </table>
+  <ul class="muted" aria-label="Legend">
+    <li><i class="recovered"></i>recovered</li>
+    <li><i class="noted"></i>not confirmed, or recovered with a note</li>
+    <li><i class="failed"></i>failed</li>
+    <li><i></i>not tried: nothing is known</li>
+  </ul>
   <p class="muted">These trials had no stress. Each cell has the downtime (below half of the usual health), and then the recovery time after the fault.{foreign ? '' : ' It links to its trials.'}</p>
 {/if}
 
@@ -47,5 +53,7 @@
   .recovered { background: #2da44e26; }
   .unconfirmed, .noted { background: #d4a72c40; }
   .failed { background: #e5484d40; }
-  p { margin: 8px 0 16px; }
+  ul { display: flex; flex-wrap: wrap; gap: 0 18px; margin-top: 8px; }
+  i { display: inline-block; width: 12px; height: 12px; margin-right: 6px; border: 1px solid var(--edge); vertical-align: -1px; }
+  p { margin: 2px 0 16px; }
 </style>

@@ -1,6 +1,8 @@
 <!-- What a reader must know before trusting the rest. -->
 <script lang="ts">
   import type { Notice } from '../api/answers';
+  import Phrase from '../marks/phrase.svelte';
+  import { marked } from '../words/phrases';
   import { count } from '../words/units';
   let { notices }: { notices: Notice[] } = $props();
   const words = { error: 'Error', warning: 'Warning', note: 'Note' };
@@ -8,7 +10,7 @@
 
 <ul>
   {#each notices as notice, i (i)}
-    <li><strong class={notice.severity}>{words[notice.severity]}</strong><span>{notice.text} <span class="muted">{notice.count === undefined ? '' : notice.count === 1 ? 'Once.' : `${count(notice.count)} times.`}</span></span></li>
+    <li><strong class={notice.severity}>{words[notice.severity]}</strong><span><Phrase phrase={marked(notice.text)} /> <span class="muted">{notice.count === undefined ? '' : notice.count === 1 ? 'Once.' : `${count(notice.count)} times.`}</span></span></li>
   {/each}
 </ul>
 

@@ -1,10 +1,11 @@
-<!-- A long list of which only what can be seen is in the page. `heightOf` a row never changes; `cursor` is kept in sight. -->
+<!-- A long list of which only what can be seen is in the page. `heightOf` a row never changes; `cursor` is kept in sight.
+     Enter opens the row with the focus, so no other row than the `.current` one keeps it: `follow` moves the cursor to a row that gets it. -->
 <script lang="ts" generics="T">
   import { createVirtualizer } from '@tanstack/svelte-virtual';
   import { untrack, type Snippet } from 'svelte';
 
-  interface Props { items: T[]; heightOf: (item: T) => number; label: string; cursor?: number; row: Snippet<[T, number]> }
-  let { items, heightOf, label, cursor = -1, row }: Props = $props();
+  interface Props { items: T[]; heightOf: (item: T) => number; label: string; cursor?: number; follow: (index: number) => void; row: Snippet<[T, number]> }
+  let { items, heightOf, label, cursor = -1, follow, row }: Props = $props();
   let element = $state<HTMLDivElement>();
   const sizeOf = (index: number) => (items[index] === undefined ? 0 : heightOf(items[index]));
   // svelte-ignore state_referenced_locally (follows in the effect below)
@@ -16,6 +17,8 @@
   });
   $effect(() => {
     if (cursor >= 0 && element) untrack(() => $virtual.scrollToIndex(cursor, { align: 'auto' }));
+    const focused = element?.querySelector('.item:focus-within');
+    if (focused && !focused.querySelector('.current')) element?.focus();
   });
 </script>
 
@@ -24,7 +27,7 @@
   <div class="all" style:height="{$virtual.getTotalSize()}px">
     {#each $virtual.getVirtualItems() as one (one.index)}
       {const item = $derived(items[one.index])}
-      {#if item !== undefined}<div class="item" style:height="{one.size}px" style:transform="translateY({one.start}px)">{@render row(item, one.index)}</div>{/if}
+      {#if item !== undefined}<div class="item" onfocusin={() => follow(one.index)} style:height="{one.size}px" style:transform="translateY({one.start}px)">{@render row(item, one.index)}</div>{/if}
     {/each}
   </div>
 </div>

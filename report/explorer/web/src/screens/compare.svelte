@@ -1,15 +1,17 @@
 <!-- This campaign beside what the project knew, or beside another one: a file that `csnake cycles --json` wrote elsewhere. It never leaves this page. -->
 <script lang="ts" module>
   import type { FindingRow, Survival } from '../api/answers';
-  let other = $state.raw<{ name: string; campaign: string; findings: FindingRow[]; survival: Survival[] }>();
+  import { recall, remember } from '../state/session';
+  let other = $state.raw(recall<{ name: string; campaign: string; findings: FindingRow[]; survival: Survival[] }>('comparison'));
 </script>
 
 <script lang="ts">
   import { api, type Cycle, type Soak, type Verdict } from '../api/answers';
+  import Phrase from '../marks/phrase.svelte';
   import FindingCard from '../parts/finding_card.svelte';
   import MatrixPairs from '../parts/matrix_pairs.svelte';
   import { answerOf } from '../state/answer.svelte';
-  import { standingOf, verdicts } from '../words/phrases';
+  import { marked, standingOf, verdicts } from '../words/phrases';
   import { plural } from '../words/units';
 
   interface Stored { campaign?: string; survival?: Partial<Survival>[]; clusters?: { id: string; verdict: Verdict; doubtful?: boolean; rank: number; story: string; cycles: Cycle[]; soak?: Soak }[] }
@@ -62,6 +64,7 @@
       other = { name: file.name, campaign: stored.campaign ?? '', survival, findings: stored.clusters.map((one) => ({
         id: one.id, fingerprint: one.cycles[0]?.fingerprint ?? '', verdict: one.verdict, doubtful: one.doubtful, rank: one.rank, story: one.story, faults: one.cycles[0]?.faults ?? [],
         workloads: [...new Set(one.cycles[0]?.edges.flatMap((edge) => edge.workload ?? []))] })) };
+      if (!remember('comparison', other)) problem ||= 'The browser cannot store this comparison, so a reload closes it.';
     } catch (error) {
       problem = `${file.name} cannot be read as findings (${(error as Error).message}). Make one with: csnake cycles --json > findings.json`;
     }
@@ -78,11 +81,11 @@
     <input type="file" accept=".json,application/json" class="hidden" onchange={(event) => read(event.currentTarget.files?.[0])} />
     <span class="button">Choose a file</span>
   </label>
-  {#if other}<p><button class="quiet" onclick={() => { other = undefined; }}>{hasBaseline ? 'Back to the baseline file' : 'Close it'}</button></p>{/if}
+  {#if other}<p><button class="quiet" onclick={() => { other = undefined; remember('comparison', other); }}>{hasBaseline ? 'Back to the baseline file' : 'Close it'}</button></p>{/if}
   {#if problem}<p role="alert">{problem}</p>{/if}
   {#if other}<MatrixPairs ours={overview.value?.survival ?? []} theirs={other.survival} name={other.name} />{/if}
   {#each other ? [] : times as { title, lines } (title)}
-    <section><h2>{title}</h2><ul class="card">{#each lines as line, i (i)}<li>{line}</li>{/each}</ul></section>
+    <section><h2>{title}</h2><ul class="card">{#each lines as line, i (i)}<li><span><Phrase phrase={marked(line)} /></span></li>{/each}</ul></section>
   {/each}
   {#if list.value && other && here.length + other.findings.length === 0}<p class="muted">Neither campaign has a finding.</p>
   {:else if list.value && (other || hasBaseline)}
@@ -90,7 +93,7 @@
       <section>
         <header><h2>{group.title} <span class="muted">{group.rows.length + (group.gone?.length ?? 0)}</span></h2>{#if group.text && group.gone?.length}<span class="muted">{group.text}</span>{/if}</header>
         {#if group.rows.length > 0}<FindingCard rows={group.rows} />{/if}
-        {#if group.gone?.length}<ul class="card">{#each group.gone as one, i (i)}<li>{one.story} <code class="muted">{one.id}</code></li>{/each}</ul>{/if}
+        {#if group.gone?.length}<ul class="card">{#each group.gone as one, i (i)}<li><span><Phrase phrase={marked(one.story)} /></span> <code class="muted">{one.id}</code></li>{/each}</ul>{/if}
       </section>
     {/each}
   {/if}

@@ -109,7 +109,8 @@
         {:else}<span class="muted" role="status">{shown.length === all.length ? plural(all.length, 'finding') : `${shown.length} of ${plural(all.length, 'finding')}`}</span>{/if}
       </header>
       {#if shown.length > 0}
-        <VirtualList items={lines} heightOf={(line) => (typeof line === 'string' ? 34 : 54)} label="Findings" cursor={current && cursor > 0 ? lines.indexOf(current) : 0}>
+        <VirtualList items={lines} heightOf={(line) => (typeof line === 'string' ? 34 : 54)} label="Findings" cursor={current && cursor > 0 ? lines.indexOf(current) : 0}
+                     follow={(index) => { cursor = shown.findIndex((row) => row === lines[index]); }}>
           {#snippet row(line: FindingRow | Standing)}
             {#if typeof line === 'string'}<h2><strong>{verdicts[line]}</strong> <span class="muted">{verdictMeanings[line]}</span></h2>
             {:else}<Row finding={line} current={line === current} picked={picked.has(line.id)} pick={() => pick(line.id)} />{/if}

@@ -6,7 +6,7 @@
   import Notices from '../parts/notices.svelte';
   import { answerOf } from '../state/answer.svelte';
   import { useKeys } from '../state/keys.svelte';
-  import { href, route } from '../state/route.svelte';
+  import { backTo, href, route } from '../state/route.svelte';
   import { capital, phraseOf } from '../words/phrases';
   import { doseText, faultPhrase, shellLine } from '../words/runs';
   import { count, plural, span } from '../words/units';
@@ -14,13 +14,13 @@
   let { id }: { id: string } = $props();
   const answer = answerOf(() => api.run(id));
   const detail = $derived(answer.value);
-  useKeys('This run', [{ keys: ['u', 'Escape'], text: 'Back to the list', run: () => route.go(href('runs')) }]);
+  useKeys('This run', [{ keys: ['u', 'Escape'], text: 'Back to the list', run: () => route.go(backTo('runs', { of: 'tests' })) }]);
 </script>
 
 {#if answer.problem && !detail}<p class="problem">{answer.problem}</p>
 {:else if detail}
   <article class="page">
-    <p class="muted"><a href={href('runs')}>Runs</a></p>
+    <p class="muted"><a href={backTo('runs', { of: 'tests' })}>Runs</a></p>
     <h1><code>{detail.run.workload}</code> {detail.run.ending}</h1>
     <p class="lead">{#if detail.run.fault}<a href={href(`sites/${detail.run.fault}`)}><Phrase phrase={faultPhrase(detail.run, detail.sites)} /></a>, {doseText(detail.run)}.{:else}Without a fault.{/if}
       Took {span(detail.run.ms)}{detail.run.status ? `, ended with ${detail.run.ending === 'crashed' ? 'signal' : 'code'} ${detail.run.status}` : ''}.

@@ -35,6 +35,7 @@
     if (soaking && trial) route.go(trialLink(trial));
     else if (!soaking && run) route.go(runLink(run));
   };
+  const follow = (index: number) => { cursor = index; };
   const unusual = (ending: string) => ending !== 'passed' && ending !== 'recovered' && ending !== 'measured';
 
   useKeys('Runs', [
@@ -58,22 +59,25 @@
   </header>
   {#if soaking ? trials.problem : runs.problem}<p class="problem">{soaking ? trials.problem : runs.problem}</p>
   {:else if soaking && trials.value}
-    <div class="row trial head"><span>Outcome</span><span>Phase</span><span>Trigger</span><span>Soak</span><span class="number">Health</span><span class="number">Recovery time</span></div>
-    <VirtualList items={shownTrials} heightOf={() => 32} label="Soak trials" {cursor}>
+    <div class="row trial head"><span>Outcome</span><span>Phase</span><span>Trigger and soak</span><span class="number health">Health</span><span class="number">Downtime</span><span class="number">Recovery time</span></div>
+    <VirtualList items={shownTrials} heightOf={() => 46} label="Soak trials" {cursor} {follow}>
       {#snippet row(trial: Trial, i: number)}
         <a class={['row trial', { current: i === cursor }]} href={trialLink(trial)}>
           <span class={{ accent: endOf(trial) === 'stayed', muted: !unusual(endOf(trial)) }}>{outcomeText(trial)}</span>
           <span class="muted">{phaseText(trial)}</span>
-          <span class="cut"><Phrase phrase={triggerOf(trial, trials.value?.sites ?? {})} /><span class="muted"><Phrase phrase={conditionOf(trial)} />{trial.bore ? `: it sustained ${trial.bore}` : ''}</span>{#if trial.knocked_out?.length}<span class="muted">, without {knockedOut(trial)}</span>{/if}</span>
-          <span class="cut muted">{trial.soak} {settingsText(trial.settings)}</span>
-          <span class={['number', { accent: trial.health?.back === false && !isProbe(trial) }]}>{healthText(trial)}</span>
-          <span class="number">{isProbe(trial) ? '' : trial.outcome === 'recovered' ? (trial.recovery_ms ? span(trial.recovery_ms) : 'at once') : trial.watched_ms ? `not in ${span(trial.watched_ms)}` : ''}</span>
+          <span>
+            <span class="trigger"><Phrase phrase={triggerOf(trial, trials.value?.sites ?? {})} /></span>
+            <span class="cut muted soak">{`${trial.soak} ${settingsText(trial.settings)}`.trim()}<Phrase phrase={conditionOf(trial)} />{trial.bore ? `: it sustained ${trial.bore}` : ''}{trial.knocked_out?.length ? `, without ${knockedOut(trial)}` : ''}</span>
+          </span>
+          <span class={['number health', { accent: trial.health?.back === false && !isProbe(trial) }]}>{healthText(trial)}</span>
+          <span class="number">{isProbe(trial) || trial.unavailable_ms === undefined ? '' : trial.unavailable_ms > 0 ? span(trial.unavailable_ms) : 'none'}</span>
+          <span class="number">{isProbe(trial) ? '' : trial.outcome === 'recovered' ? (trial.recovery_ms && trial.recovery_ms >= 1 ? span(trial.recovery_ms) : 'at once') : trial.watched_ms ? `not in ${span(trial.watched_ms)}` : ''}</span>
         </a>
       {/snippet}
     </VirtualList>
-  {:else if runs.value}
+  {:else if !soaking && runs.value}
     <div class="row head"><span>Outcome</span><span>Test</span><span>Fault</span><span>Duration or count</span><span class="number">Time</span></div>
-    <VirtualList items={shownRuns} heightOf={() => 32} label="Runs" {cursor}>
+    <VirtualList items={shownRuns} heightOf={() => 32} label="Runs" {cursor} {follow}>
       {#snippet row(run: Run, i: number)}
         <a class={['row', { current: i === cursor }]} href={runLink(run)}>
           <span class={{ muted: !unusual(run.ending) }}>{run.ending}</span>
@@ -97,11 +101,19 @@
   nav a { padding: 3px 10px; border-radius: 6px; text-decoration: none; white-space: nowrap; }
   nav a[aria-current='true'] { background: var(--hover); font-weight: 550; }
   .row { display: grid; grid-template-columns: 96px minmax(0, 3fr) minmax(0, 4fr) 210px 70px; align-items: center; gap: 16px; height: 32px; padding: 0 24px; border-bottom: 1px solid var(--line); text-decoration: none; }
-  .trial { grid-template-columns: 130px 90px minmax(0, 5fr) minmax(0, 2fr) 120px 100px; }
+  .trial { grid-template-columns: 130px 100px minmax(0, 1fr) 120px 70px 100px; }
+  a.trial { height: 46px; line-height: 1.35; }
+  .trigger { display: flex; align-items: baseline; overflow: hidden; white-space: pre; }  /* Only names are cut, never the length. */
+  .trigger :global(code) { overflow: hidden; text-overflow: ellipsis; }
+  .soak { display: block; font-size: 12px; }
+  @media (max-width: 960px) {
+    .trial { grid-template-columns: 124px 90px minmax(0, 1fr) 66px 96px; gap: 10px; }
+    .health { display: none; }
+  }
   a.row:hover, .current { background: var(--hover); }
   .current { box-shadow: inset 3px 0 var(--text); }
   .head { flex: none; color: var(--muted); overflow: hidden; scrollbar-gutter: stable; }  /* As wide as the rows, which have a scroll bar beside them. */
-  .row > span:first-child { white-space: nowrap; }
+  .row:not(.trial) > span:first-child { white-space: nowrap; }
   .number { text-align: right; }
   .more { padding: 8px 24px; }
 </style>

@@ -7,7 +7,7 @@
   import Source from '../parts/source.svelte';
   import { answerOf } from '../state/answer.svelte';
   import { href } from '../state/route.svelte';
-  import { capital, effectOf, phraseOf } from '../words/phrases';
+  import { asWritten, capital, effectOf, marked, phraseOf } from '../words/phrases';
   import { count, plural, rate } from '../words/units';
 
   let { id }: { id: string } = $props();
@@ -25,7 +25,7 @@
 {:else if site}
   <article class="page">
     <h1><Phrase phrase={capital(phraseOf(site))} /></h1>
-    <p class="lead muted">{#if site.excluded}No fault is injected here: {site.excluded}{:else if site.guard}To inject it, the condition <code>{site.guard.condition}</code> in line {site.guard.line} is forced to {site.guard.forced_to ? 'true' : 'false'}.{/if} {site.basis ?? ''}</p>
+    <p class="lead muted">{#if site.excluded}No fault is injected here: <Phrase phrase={marked(site.excluded)} />{:else if site.guard}To inject it, the condition <code>{asWritten(site.guard.condition)}</code> in line {site.guard.line} is forced to {site.guard.forced_to ? 'true' : 'false'}.{/if} <Phrase phrase={marked(site.basis ?? '')} /></p>
     <section class="two">
       {#if !site.activity}<Source {site} mark="" context={10} />{/if}
       {#if hasTests && !site.activity}<div>

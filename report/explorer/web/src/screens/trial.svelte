@@ -5,7 +5,7 @@
   import FaultList from '../parts/fault_list.svelte';
   import { answerOf } from '../state/answer.svelte';
   import { useKeys } from '../state/keys.svelte';
-  import { href, route } from '../state/route.svelte';
+  import { backTo, href, route } from '../state/route.svelte';
   import Lanes from '../trial/lanes.svelte';
   import { capital, phraseOf, placeOf } from '../words/phrases';
   import { conditionOf, isProbe, outcomeOf, phaseText, settingsText, triggerOf } from '../words/runs';
@@ -28,16 +28,16 @@
     larger: 'it repeats an outage with more data or load, and with less stress',
     'log watch': 'it repeats the trigger of an outage, and waits for log lines that come only after minutes',
   };
-  useKeys('This trial', [{ keys: ['u', 'Escape'], text: 'Back to the list', run: () => route.go(href('runs', { of: 'soaks' })) }]);
+  useKeys('This trial', [{ keys: ['u', 'Escape'], text: 'Back to the list', run: () => route.go(backTo('runs', { of: 'soaks' })) }]);
 </script>
 
 {#if answer.problem || (answer.value && !trial)}<p class="problem">{answer.problem || 'This trial is not in the campaign any more.'}</p>
 {:else if trial && answer.value}
   <article class="page">
-    <p class="muted"><a href={href('runs', { of: 'soaks' })}>Soak trials</a></p>
+    <p class="muted"><a href={backTo('runs', { of: 'soaks' })}>Soak trials</a></p>
     <h1><Phrase phrase={triggerOf(trial, answer.value.sites)} />, {trial.verify_failed ? 'and verify found lost or wrong data' : ends[outcomeOf(trial)]}</h1>
     <p class="lead">Soak <code>{trial.soak}</code>{settingsText(trial.settings) && `, ${settingsText(trial.settings)}`}<Phrase phrase={conditionOf(trial)} />; {trial.fresh ? 'the instance was started for this trial' : 'the instance was already running'}.
-      {#if isProbe(trial)}Its end is neither an outage nor a recovery.{:else if trial.outcome === 'recovered'}{trial.recovery_ms ? `The system returned to its steady state ${span(trial.recovery_ms)} after the trigger.` : 'The system was in its steady state when the observation window began.'}{:else if trial.watched_ms}The observation window after the trigger lasted {span(trial.watched_ms)}.{/if}</p>
+      {#if isProbe(trial)}Its end is neither an outage nor a recovery.{:else if trial.outcome === 'recovered'}{trial.recovery_ms && trial.recovery_ms >= 1 ? `The system returned to its steady state ${span(trial.recovery_ms)} after the trigger.` : 'The system was in its steady state when the observation window began.'}{:else if trial.watched_ms}The observation window after the trigger lasted {span(trial.watched_ms)}.{/if}</p>
     <dl>
       <dt>Phase</dt><dd>{phaseText(trial)}: {roles[trial.role]}</dd>
       {#if trial.clock === 'simulated'}<dt>Clock</dt><dd>It ran in simulated time{trial.simulated_ms && trial.real_ms ? `: ${span(trial.simulated_ms)} took ${span(trial.real_ms)}` : ''}.</dd>{/if}

@@ -1,4 +1,5 @@
 // theme.svelte.ts — light, dark, or as the system has it.
+import { MediaQuery } from 'svelte/reactivity';
 
 type Theme = 'system' | 'light' | 'dark';
 const next: Record<Theme, Theme> = { system: 'light', light: 'dark', dark: 'system' };
@@ -14,8 +15,14 @@ function stored(): Theme {
 
 class ThemeState {
   theme = $state<Theme>(stored());
+  #system = new MediaQuery('prefers-color-scheme: dark');
 
   constructor() { this.#apply(); }
+
+  // A canvas must be drawn again when this changes.
+  get isDark(): boolean {
+    return this.theme === 'system' ? this.#system.current : this.theme === 'dark';
+  }
 
   change(): void {
     this.theme = next[this.theme];

@@ -1,12 +1,13 @@
 <!-- A trial on one time axis: what clients saw, the rates that stayed raised, then each node. A click opens all logs at that moment. -->
 <script lang="ts">
+  import { tick } from 'svelte';
   import { api, type Fault, type Trial } from '../api/answers';
   import { groupsOfLanes, groupsOfTimeline, spansOfTimeline } from '../chart/rows';
   import TimeAxis from '../chart/time_axis.svelte';
   import { answerOf } from '../state/answer.svelte';
-  import { href } from '../state/route.svelte';
+  import { href, route } from '../state/route.svelte';
   import { isProbe } from '../words/runs';
-  import LogAt from './log_at.svelte';
+  import Logs from './logs.svelte';
 
   let { trial, faultOf }: { trial: Trial; faultOf: (site: string) => Fault | undefined } = $props();
   const answer = answerOf(() => api.lanes(trial.id));
@@ -26,7 +27,24 @@
   });
   const hasTrigger = $derived(!isProbe(trial) && Boolean(trial.trigger.event ?? trial.trigger.site));
   const logs = $derived((lanes?.lanes ?? []).filter((lane) => lane.log !== undefined));
-  let moment = $state<number>();
+  const at = $derived(parseFloat(route.query.get('at') ?? ''));
+  let moment = $derived(Number.isFinite(at) && logs.length > 0 ? at : undefined);
+  const isOpen = $derived(moment !== undefined);
+  let drawing = $state<HTMLElement>();
+
+  function choose(seconds: number): void {
+    if (logs.length > 0) route.change({ at: String(Math.round(10 * seconds) / 10) });
+  }
+
+  // The logs take half of the window. The other half is for the chart, and for the row that was clicked.
+  $effect(() => {
+    if (!isOpen || !drawing) return;
+    const chart = drawing, clicked = chart.querySelector('.lane:hover');
+    void tick().then(() => {
+      if (chart.getBoundingClientRect().top > 0) chart.scrollIntoView({ block: 'start' });
+      clicked?.scrollIntoView({ block: 'nearest' });
+    });
+  });
 </script>
 
 {#if answer.value || answer.problem}
@@ -39,21 +57,13 @@
       Drag to zoom{logs.length > 0 ? ', or click to open all logs at that moment' : ''}.
       {#if lanes && !lanes.load?.length}Errors, retries and latency need a load that prints them as <code>csnake_load.py</code> does.{/if}
     </p>
-    <TimeAxis groups={chart.groups} whole={chart.whole} faults={hasTrigger ? chart.faults : []} {moment}
-              choose={(seconds) => { if (logs.length > 0) moment = Math.round(10 * seconds) / 10; }} />
+    <div bind:this={drawing}><TimeAxis groups={chart.groups} whole={chart.whole} faults={hasTrigger ? chart.faults : []} {moment} {choose} /></div>
   {:else}<p class="muted">This trial has no stored measurements.</p>{/if}
-  {#if chart && logs.length > 0}
-    <label>
-      <span>Open the logs at</span>
-      <input type="range" min={chart.whole.from} max={chart.whole.to} step="0.1" value={moment ?? 0} oninput={(input) => (moment = input.currentTarget.valueAsNumber)} />
-      <span>{moment ?? 0} s</span>
-    </label>
-    {#if moment !== undefined}{#each logs as lane, i (i)}<LogAt name={lane.name} log={lane.log ?? ''} {moment} />{/each}{/if}
-  {/if}
+  {#if chart && logs.length > 0}<Logs {logs} span={chart.whole} bind:moment {choose} />{/if}
 {/if}
 
 <style>
   a { text-decoration: underline; }
-  label { display: grid; grid-template-columns: 230px minmax(0, 1fr) 152px; gap: 10px; align-items: center; padding: 4px 0; }
-  input[type='range'] { padding: 0; margin: 0; border: 0; background: none; accent-color: var(--accent); }
+  div { scroll-margin-top: 48px; }
+  div :global(.lane) { scroll-margin-bottom: 48vh; }
 </style>

@@ -69,7 +69,7 @@ export function shortName(name: string): string {
 const activityOf = (fault: Fault): Phrase => [`${fault.activity_words ?? ''} `, fault.server === '*' ? 'every server' : { code: fault.server ?? fault.signal ?? '' }];
 
 export const nameOf = (fault: Fault): string => (fault.activity ? plain(activityOf(fault)) : fault.function ? shortName(fault.function) : `site ${fault.site}`);
-export const placeOf = (fault: Fault): string => (fault.file && !fault.activity ? `${fault.file}:${fault.line ?? '?'}` : '');
+export const placeOf = (fault: Partial<Fault>): string => (fault.file && !fault.activity ? `${fault.file}:${fault.line ?? '?'}` : '');
 
 const code = (fault: Fault): Part => ({ code: nameOf(fault), title: `${fault.function ?? fault.site} ${placeOf(fault)}` });
 
@@ -127,6 +127,10 @@ export const queryOfRow = (row: FindingRow) => ({ outage: row.outage?.toString()
 
 // The server's sentences mark code with `backquotes`.
 export const marked = (text: string): Phrase => text.split('`').map((part, i) => (i % 2 === 0 ? part : { code: part }));
+
+// A condition of the solver, without the numbers that tell two reads of a value apart: `n@2 == 1`. A value that has no text of its own becomes "…".
+export const asWritten = (condition: string): string =>
+  condition.replace(/~[0-9a-f]{16}/g, '…').replace(/(?<=^|[\s(!])@\d+(\.\d+)?/g, '…').replace(/@\d+(\.\d+)?/g, '');
 
 // For filters, titles and people who hear the page.
 export const plain = (phrase: Phrase): string => phrase.map((part) => (typeof part === 'string' ? part : part.code)).join('');

@@ -32,6 +32,12 @@ export function rise(before: number, after: number, unit = ''): string {
   return `${rate(scale * before)} → ${rate(scale * after)} ${unit}per ${period}`;
 }
 
+// 84 B, 1.5 kB, 12 MB.
+export function bytes(size: number): string {
+  const power = Math.min(3, Math.floor(Math.log10(Math.max(1, size)) / 3));
+  return `${round(size / 1000 ** power)} ${['B', 'kB', 'MB', 'GB'][power]}`;
+}
+
 // 0.17 => "17 %".
 export const percent = (part: number): string => `${round(100 * part)} %`;
 
