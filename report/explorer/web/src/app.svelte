@@ -3,6 +3,7 @@
   import { api, isSaved } from './api/answers';
   import Help from './parts/help.svelte';
   import Compare from './screens/compare.svelte';
+  import Failure from './screens/failure.svelte';
   import Finding from './screens/finding.svelte';
   import Findings from './screens/findings.svelte';
   import Health from './screens/health.svelte';
@@ -26,7 +27,7 @@
   ];
   const overview = answerOf(api.overview);
   const [place, id] = $derived([route.path[0] ?? '', route.path[1]]);
-  const section = $derived(place === 'trials' ? 'runs' : place === 'sites' ? 'map' : place);
+  const section = $derived(place === 'trials' ? 'runs' : place === 'sites' ? 'map' : place === 'failures' ? '' : place);
   let help = $state<Help>();
   const themes = { system: 'Theme: system', light: 'Theme: light', dark: 'Theme: dark' };
 
@@ -60,6 +61,7 @@
   {#if place === ''}<Overview />
   {:else if place === 'findings' && id}{#key id}<Finding {id} />{/key}
   {:else if place === 'findings'}<Findings />
+  {:else if place === 'failures' && id}{#key id}<Failure {id} />{/key}
   {:else if place === 'map'}<MapScreen />
   {:else if place === 'sites' && id}{#key id}<SiteScreen {id} />{/key}
   {:else if place === 'runs' && id}{#key id}<Run {id} />{/key}
@@ -80,7 +82,7 @@
   .home path { fill: none; stroke: var(--accent); stroke-width: 2.2; stroke-linecap: round; }
   .home circle { fill: var(--accent); }
   nav { display: flex; gap: 2px; }
-  nav a { padding: 4px 10px; border-radius: 6px; color: var(--muted); text-decoration: none; }
+  nav a { padding: 4px 10px; border-radius: 6px; color: var(--muted); text-decoration: none; white-space: nowrap; }
   nav a:hover { background: var(--hover); }
   nav a[aria-current] { color: var(--text); background: var(--hover); font-weight: 550; }
   .right { display: flex; align-items: center; gap: 8px; margin-left: auto; min-width: 0; }

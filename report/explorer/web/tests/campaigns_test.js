@@ -60,6 +60,7 @@ for (const name of ['campaign', 'clocks', 'links', 'rebuilt'])
       await page.locator(`main ${drawn}`).first().waitFor({ timeout: 60_000 }).catch(() => wrong.push(`${drawn} is missing`));
       assert.deepEqual(wrong, [], `#/${path}`);
       assert.doesNotMatch(await page.locator('main').innerText(), /\b(undefined|NaN)\b/, `#/${path}`);
+      if (!path.startsWith('trials/')) assert.doesNotMatch(await page.locator('main').innerText(), /`|@\d/, `#/${path} has no backquotes or internal forms`);
       if (process.env.CSNAKE_PICTURES) await page.screenshot({ path: join(process.env.CSNAKE_PICTURES, `${name}-${path.replace(/\W+/g, '-')}.png`), fullPage: true });
     }
     await context.close();

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { confirmed, see, visit, withPage } from './pages.js';
 
 test('a finding leads to its trial, where a click opens all logs at that moment', () => withPage(async (page, server) => {
-  const brief = { what: 'Health falls.', when: 'It follows a stall.', change: 'Fix the timeout.' };
+  const brief = { happened: 'Health falls.', sustains: 'Retries do.', ends: 'No remedy was tried.', fix: 'Fix the timeout.' };
   Object.assign(server.answers[`/api/findings/${confirmed}`], { brief, trials: ['0000000a'] });
   await visit(page, `findings/${confirmed}`);
   await see(page, 'Fix the timeout');

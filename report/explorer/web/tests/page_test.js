@@ -34,6 +34,9 @@ test('an outage leads with the line to fix, and blames none that no ablation nam
   await visit(page, `findings/${confirmed}`);
   await read(page, 'The error at src/name_node_stub.cc:9 keeps the outage going');
   assert.match(await page.locator('article').innerText(), /observation window.*cannot occur.*The line to fix.*The extra work.*also needs.*In the logs.*Reproduced in soak trials.*Evidence from the tests/s);
+  server.answers[`/api/findings/${confirmed}`].soak.retry = { site: '0000000000000003', kind: 'negation' };
+  await page.reload();
+  await see(page, /The line to fix.*name_node.cc:40\s*The retry/s);
   server.answers[`/api/findings/${confirmed}`].soak.prevented_by = [];
   await page.reload();
   await see(page, 'These keep occurring');
@@ -267,7 +270,7 @@ test('the matrices of two campaigns stand side by side, with the same rows and c
     await give(there);
     await see(page, 'pause 6.0 s');
     const cells = await page.locator('.pair table').evaluateAll((tables) => tables.map((one) => [...one.rows].map((row) => [...row.cells].map((cell) => cell.innerText.trim()).join('|'))));
-    assert.deepEqual(cells, [['fault|leader|m3', 'crash 6.0 s|ok 1.0 s / <1 s|', 'pause 6.0 s||ok <1 s / <1 s'], ['fault|leader|m3', 'crash 6.0 s|ok 6.0 s / <1 s|', 'pause 6.0 s||']]);
+    assert.deepEqual(cells, [['fault|leader|m3', 'crash 6.0 s|ok 1.0 s / <1 s|not tried', 'pause 6.0 s|not tried|ok <1 s / <1 s'], ['fault|leader|m3', 'crash 6.0 s|ok 6.0 s / <1 s|not tried', 'pause 6.0 s|not tried|not tried']]);
     assert.equal(await page.locator('.pair a').count(), 1, 'only this campaign has pages for its trials');
     await give({ clusters: [], survival: [{ name: 'raft', table }] });
     await see(page, 'old.json has soaks without a matrix');
@@ -279,7 +282,7 @@ test('a finding, the map and a site show the sustaining loop, with its proved ar
     await visit(page, path);
     await page.reload();
     const loop = page.getByRole('figure', { name: 'The sustaining loop' });
-    assert.match(await loop.innerText(), /Trigger.*Error.*Repeated work.*1 Proved.*2 Proved.*3 Observed.*This stress stays after the trigger: a rate of 800/s, path);
+    assert.match(await loop.innerText(), /Trigger.*Error.*Repeated work.*1 Shown by an experiment.*2 Shown by an experiment.*3 Observed.*This stress stays after the trigger: a rate of 800/s, path);
     assert.deepEqual(await loop.locator('.arrow').evaluateAll((all) => all.map((one) => getComputedStyle(one).borderBottomStyle)), ['solid', 'solid', 'dashed']);
   }
   Object.assign(server.answers['/api/map'], { faults: [], from: [], to: [], type: [], workloads: [], findings: {} });

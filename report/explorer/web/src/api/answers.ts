@@ -25,6 +25,11 @@ export type Edge = Schemas['Edge'];
 export type Meeting = Schemas['Meeting'];
 export type Situation = Schemas['Situation'];
 export type Soak = Schemas['Soak'];
+export type Diagnosis = NonNullable<Schemas['Diagnosis']>;
+export type Step = Schemas['Step'];
+export type Frame = Schemas['Frame'];
+export type FrameSources = Schemas['FrameSources'];
+export type Sentences = Schemas['Sentences'];
 export type SustainingLoop = Schemas['SustainingLoop'];
 export type LoopOfFinding = Schemas['LoopOfFinding'];
 export type Timeline = Schemas['Timeline'];
@@ -56,7 +61,7 @@ function takeToken(): string {
   const given = new URLSearchParams(location.search).get('token');
   try {
     if (given) sessionStorage.setItem('csnake-token', given);
-    if (given) history.replaceState(null, '', location.pathname + location.hash);
+    if (given) history.replaceState(history.state, '', location.pathname + location.hash);
     return given ?? sessionStorage.getItem('csnake-token') ?? '';
   } catch {
     return given ?? '';  // Storage is switched off: the address keeps its token.

@@ -1,19 +1,20 @@
-<!-- An outage in three lines. -->
+<!-- The three sentences with which an outage or a permanent failure begins, and its line to fix. -->
 <script lang="ts">
-  import type { Finding } from '../api/answers';
+  import type { Sentences } from '../api/answers';
   import Phrase from '../marks/phrase.svelte';
   import { marked } from '../words/phrases';
 
-  let { brief }: { brief: NonNullable<Finding['brief']> } = $props();
+  let { brief }: { brief: Sentences } = $props();
 </script>
 
 <dl>
-  <dt>What</dt><dd><Phrase phrase={marked(brief.what)} /></dd>
-  <dt>When</dt><dd><Phrase phrase={marked(brief.when)} /></dd>
-  <dt>Change</dt><dd><Phrase phrase={marked(brief.change)} /></dd>
+  <dt>What happened</dt><dd><Phrase phrase={marked(brief.happened)} /></dd>
+  <dt>What keeps it going</dt><dd><Phrase phrase={marked(brief.sustains)} /></dd>
+  <dt>What ends it</dt><dd><Phrase phrase={marked(brief.ends)} /></dd>
+  {#if brief.fix}<dt>What to change</dt><dd><Phrase phrase={marked(brief.fix)} /></dd>{/if}
 </dl>
 
 <style>
-  dl { display: grid; grid-template-columns: 60px minmax(0, 1fr); gap: 2px 12px; margin: 12px 0; font-size: 14px; overflow-wrap: anywhere; }
+  dl { display: grid; grid-template-columns: max-content minmax(0, 110ch); gap: 6px 16px; margin: 12px 0; font-size: 14px; overflow-wrap: anywhere; }
   dt { color: var(--muted); }
 </style>

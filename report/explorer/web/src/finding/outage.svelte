@@ -9,9 +9,7 @@
   let { account, soak, siteFor }: { account: Account; soak: Soak; siteFor: (site: string) => Site | undefined } = $props();
   const most = 6;
   const line = $derived(siteFor(soak.prevented_by?.[0]?.site ?? ''));
-  // What decides on a retry often lies in the function that gets the error.
-  const caller = $derived(soak.failures?.[0]?.callers?.[0]?.function);
-  const reaction = $derived(siteFor(soak.failures?.slice(1).find((one) => caller !== undefined && one.function === caller)?.site ?? ''));
+  const retry = $derived(siteFor(soak.retry?.site ?? ''));
   const work = $derived(siteFor(soak.work?.[0]?.site ?? ''));
   const lists = $derived((line
     ? [{ title: 'The outage also needs', entries: account.also_necessary }]
@@ -24,8 +22,8 @@
   <p><Phrase phrase={marked(account.round)} /></p>
   <div class="sources">
     <Source site={line} mark="The line to fix" context={3} accent />
-    {#if reaction}<Source site={reaction} mark="This keeps occurring in its caller" context={3} />{/if}
-    {#if work && !work.activity}<Source site={work} mark="The extra work" context={3} />{/if}
+    {#if retry}<Source site={retry} mark="The retry" context={3} />{/if}
+    {#if work && !work.activity && work !== retry}<Source site={work} mark="The extra work" context={3} />{/if}
   </div>
 {/if}
 {#each lists as list (list.title)}

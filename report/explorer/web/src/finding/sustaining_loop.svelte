@@ -1,6 +1,7 @@
 <!-- What sustains an outage: its measured steps from left to right, the arrow that leads back, and the evidence for each arrow. -->
 <script lang="ts">
   import type { SustainingLoop } from '../api/answers';
+  import Name from '../marks/name.svelte';
   import { href } from '../state/route.svelte';
   import { capitalised } from '../words/units';
 
@@ -10,13 +11,13 @@
 </script>
 
 <figure aria-label="The sustaining loop">
-  <div class="steps" style:grid-template-columns="minmax(0, 0.8fr) repeat({steps - 1}, 46px minmax(0, 1fr))">
+  <div class="steps" style:grid-template-columns="minmax(min-content, 0.8fr) repeat({steps - 1}, 46px minmax(min-content, 1fr))">
     {#each loop.nodes as node, i (i)}
       {const arrow = $derived(loop.arrows[i])}
       <div class={['card', { lasting: i > 0 }]}>
         <p class="muted">{capitalised(node.label)}</p>
-        <p class="name">{#if node.site}<a href={href(`sites/${node.site}`)}>{node.name}</a>{:else}{node.name}{/if}</p>
-        {#if node.place}<p><code class="muted">{node.place}</code></p>{/if}
+        <p class="name">{#if node.site}<a href={href(`sites/${node.site}`)}><Name text={node.name} /></a>{:else}<Name text={node.name} />{/if}</p>
+        {#if node.place}<p><code class="muted"><Name text={node.place} /></code></p>{/if}
         <p class="measured">{node.measured}</p>
       </div>
       {#if arrow}
@@ -27,7 +28,7 @@
   </div>
   <ol>
     {#each loop.arrows as arrow, i (i)}
-      <li class={{ muted: !arrow.proved }}><b>{i + 1}</b> <strong>{arrow.proved ? 'Proved' : 'Observed'}:</strong> {arrow.evidence}.</li>
+      <li class={{ muted: !arrow.proved }}><b>{i + 1}</b> <strong>{arrow.proved ? 'Shown by an experiment' : 'Observed'}:</strong> {arrow.evidence}.</li>
     {/each}
   </ol>
   <figcaption>
@@ -37,8 +38,9 @@
 </figure>
 
 <style>
-  .steps { display: grid; }
-  .card { padding: 8px 10px; border-color: var(--edge); overflow-wrap: anywhere; }
+  .steps { display: grid; overflow-x: auto; }
+  .card { padding: 8px 10px; border-color: var(--edge); }
+  code { overflow-wrap: normal; }
   .lasting { border-color: var(--accent-line); }
   .name { font-weight: 600; }
   .measured { margin-top: 4px; font-size: 12px; line-height: 1.4; }

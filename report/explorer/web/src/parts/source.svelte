@@ -4,7 +4,7 @@
   import { placeOf } from '../words/phrases';
   import { colourLines } from '../words/source';
 
-  let { site, mark, context = 6, accent = false }: { site: Site; mark: string; context?: number; accent?: boolean } = $props();
+  let { site, mark, context = 6, accent = false }: { site: Omit<Site, 'kind'>; mark: string; context?: number; accent?: boolean } = $props();
   let wider = $state.raw<Source>();
   let problem = $state('');
   const source = $derived(wider ?? site.source);

@@ -1,6 +1,8 @@
-<!-- One finding, in the order in which one judges it: sentence, timeline, the line to fix or the loop, proof, steps, conditions, decision. -->
+<!-- One finding, in the order in which one judges it: sentence, diagnosis, timeline, the line to fix or the loop, proof, steps, conditions, decision. -->
 <script lang="ts">
-  import { api, type Fault, type Site } from '../api/answers';
+  import { api, type Fault, type Finding, type Site } from '../api/answers';
+  import Diagnosis from '../diagnosis/diagnosis.svelte';
+  import { showsLoop } from '../diagnosis/sequence';
   import Brief from '../finding/brief.svelte';
   import ItsTrials from '../finding/its_trials.svelte';
   import Decision from '../finding/decision.svelte';
@@ -22,9 +24,9 @@
   import { answerOf } from '../state/answer.svelte';
   import { useKeys } from '../state/keys.svelte';
   import { live } from '../state/live.svelte';
-  import { href, route } from '../state/route.svelte';
+  import { backTo, href, route } from '../state/route.svelte';
   import { copy } from '../state/toast.svelte';
-  import { capital, headline, phraseOf, inOrder, marked, plain, queryOfRow, shortName, standingOf, statuses, triggerPhrase, verdictMeanings } from '../words/phrases';
+  import { asWritten, capital, headline, phraseOf, inOrder, marked, plain, queryOfRow, shortName, standingOf, statuses, triggerPhrase, verdictMeanings } from '../words/phrases';
   import { settingsText } from '../words/runs';
   import { plural, share, span } from '../words/units';
 
@@ -46,6 +48,7 @@
   const siteFor = (site: string): Site | undefined => finding?.sites[site];
   const siteOf = (fault: Fault): Site => ({ ...finding?.sites[fault.site], ...fault });
   const soak = $derived(finding?.soak);
+  const diagnosis = $derived(soak?.diagnosis);
   const title = $derived(finding && cycle ? headline(cycle.faults, finding.verdict, finding.account?.headline ?? finding.account?.title) : []);
   // Beside a line to fix, only the health and the steps of the loop are drawn: the other rates may be bystanders.
   const drawn = $derived.by(() => {
@@ -75,13 +78,38 @@
     { keys: ['t'], text: 'Decide', run: () => document.querySelector<HTMLElement>('#decision input, #decision button')?.focus() },
     { keys: ['y'], text: 'Copy the command that repeats it', run: () => cycle && copy(`csnake repro ${cycle.fingerprint}`, 'the command') },
     { keys: ['c'], text: 'Copy the link', run: () => copy(location.href, 'the link') },
-    { keys: ['u', 'Escape'], text: 'Back to the list', run: () => route.go(href('findings')) },
+    { keys: ['u', 'Escape'], text: 'Back to the list', run: () => route.go(backTo('findings')) },
   ]);
 </script>
 
 {#snippet loop()}
   {#if cycle?.sentence}<p class="why"><Phrase phrase={marked(cycle.sentence)} /></p>{/if}
   {#if stations.length > 0}<div class="loop"><Loop {stations} {id} /></div>{/if}
+{/snippet}
+
+{#snippet measured(finding: Omit<Finding, 'brief'>)}
+  {#if soak}
+    {#if soak.sustaining_loop && showsLoop(soak)}<div class="timeline"><SustainingLoop loop={soak.sustaining_loop} /></div>{/if}
+    <div class="timeline">
+      <SoakTimeline timeline={{ ...soak.timeline, rates: drawn }} trigger={soak.trigger} faultOf={siteFor}
+        measured={[...soak.failures ?? [], ...soak.work ?? []]} />
+    </div>
+  {/if}
+  {#if soak && finding.account}
+    {#if soak.condition}
+      <Vulnerability account={finding.account} picture={finding.picture} slowed={siteFor(soak.condition.site ?? '')} />
+      <h2 class="repair"><Phrase phrase={marked(finding.account.title)} /></h2>
+    {/if}
+    <Outage account={finding.account} {soak} {siteFor} />
+    {#if finding.client_retries}<p class="why"><Phrase phrase={marked(finding.client_retries)} /></p>{/if}
+  {:else}
+    {@render loop()}
+    {#each finding.tests ?? [] as test, i (i)}<p class="why"><Phrase phrase={marked(test)} /></p>{/each}
+  {/if}
+{/snippet}
+
+{#snippet trials(ids: string[] | undefined)}
+  {#if ids?.length}<section><h2>Its trials</h2><ItsTrials {ids} line={soak?.prevented_by?.[0]?.site} /></section>{/if}
 {/snippet}
 
 {#if answer.problem && !finding}
@@ -98,25 +126,9 @@
         </p>
         <h1><Phrase phrase={title} /></h1>
         {#if finding.brief}<Brief brief={finding.brief} />{/if}
-        {#if soak}
-          {#if soak.sustaining_loop}<div class="timeline"><SustainingLoop loop={soak.sustaining_loop} /></div>{/if}
-          <div class="timeline">
-            <SoakTimeline timeline={{ ...soak.timeline, rates: drawn }} trigger={soak.trigger} faultOf={siteFor}
-              measured={[...soak.failures ?? [], ...soak.work ?? []]} />
-          </div>
-        {/if}
-        {#if soak && finding.account}
-          {#if soak.condition}
-            <Vulnerability account={finding.account} picture={finding.picture} slowed={siteFor(soak.condition.site ?? '')} />
-            <h2 class="repair"><Phrase phrase={marked(finding.account.title)} /></h2>
-          {/if}
-          <Outage account={finding.account} {soak} {siteFor} />
-          {#if finding.client_retries}<p class="why"><Phrase phrase={marked(finding.client_retries)} /></p>{/if}
-        {:else}
-          {@render loop()}
-          {#each finding.tests ?? [] as test, i (i)}<p class="why"><Phrase phrase={marked(test)} /></p>{/each}
-        {/if}
+        {#if !diagnosis}{@render measured(finding)}{/if}
       </div>
+      {#if diagnosis}<div class="diagnosis"><Diagnosis {diagnosis} sources={finding.frame_sources} /></div>{/if}
       <aside>
         <section id="decision">
           <h2>Decision</h2>
@@ -127,9 +139,15 @@
           <h2>See it happen</h2>
           <Command text="csnake repro {cycle.fingerprint.slice(0, 8)}" />
         </section>
-        {#if finding.trials?.length}<section><h2>Its trials</h2><ItsTrials ids={finding.trials} line={soak?.prevented_by?.[0]?.site} /></section>{/if}
+        {#if !diagnosis}{@render trials(finding.trials)}{/if}
       </aside>
     </div>
+    {#if diagnosis}
+      <section class="top">
+        <div><h2>What the soak trials measured</h2>{@render measured(finding)}</div>
+        <aside>{@render trials(finding.trials)}</aside>
+      </section>
+    {/if}
 
     {#if soak}
       {#if soak.log?.length}<LogLines lines={soak.log} />{/if}
@@ -164,14 +182,14 @@
       <section class="columns">
         <div>
           <h2>What must hold</h2>
-          {#each cycle.needs as need (need)}<p><code>{need}</code></p>{:else}<p class="muted">No configuration in particular: the conditions of all edges can hold together.</p>{/each}
-          {#if cycle.doubt}<p class="muted">Doubtful: {cycle.doubt}.</p>{/if}
+          {#each cycle.needs as need (need)}<p><code>{asWritten(need)}</code></p>{:else}<p class="muted">No configuration in particular: the conditions of all edges can hold together.</p>{/each}
+          {#if cycle.doubt}<p class="muted">Doubtful: <Phrase phrase={marked(cycle.doubt)} />.</p>{/if}
           {#if cycle.decided === false}<p class="muted">The solver gave up on a link; it was kept.</p>{/if}
         </div>
         <div>
           <h2>Links that the solver rejected</h2>
           {#each finding.refused ?? [] as one, i (i)}
-            <p><Phrase phrase={capital(phraseOf(one.fault))} />: what <code>{one.occurred_in}</code> showed cannot lead to what <code>{one.injected_in}</code> showed, because {#each one.because as because, k (k)}{k > 0 ? ' contradicts ' : ''}<code>{because}</code>{/each}.</p>
+            <p><Phrase phrase={capital(phraseOf(one.fault))} />: what <code>{one.occurred_in}</code> showed cannot lead to what <code>{one.injected_in}</code> showed, because {#each one.because as because, k (k)}{k > 0 ? ' contradicts ' : ''}<code>{asWritten(because)}</code>{/each}.</p>
           {:else}<p class="muted">No link between these faults contradicts another.</p>{/each}
         </div>
         <div>
@@ -188,7 +206,8 @@
 {/if}
 
 <style>
-  .top { display: grid; grid-template-columns: minmax(0, 1fr) 292px; gap: 40px; }
+  .top { display: grid; grid-template-columns: minmax(0, 1fr) 292px; gap: 0 40px; }
+  .diagnosis { grid-column: 1 / -1; }
   .facts { display: flex; align-items: center; gap: 10px; margin-bottom: 6px; }
   .status { padding: 0 7px; border: 1px solid var(--edge); border-radius: 10px; font-size: 12px; }
   .why { margin-top: 8px; max-width: 110ch; text-wrap: pretty; font-size: 14px; line-height: 1.6; }
@@ -196,7 +215,7 @@
   .loop { margin-top: 20px; }
   section > .loop { max-width: 940px; margin-bottom: 20px; }
   h1 { overflow-wrap: anywhere; }
-  aside { display: flex; flex-direction: column; gap: 20px; padding-left: 24px; border-left: 1px solid var(--line); }
+  aside { grid-area: 1 / 2; display: flex; flex-direction: column; gap: 20px; padding-left: 24px; border-left: 1px solid var(--line); }
   h2 { margin-bottom: 8px; }
   .repair { margin-top: 24px; overflow-wrap: anywhere; }
   article > section { margin-top: 32px; }
@@ -206,4 +225,8 @@
   .columns { display: grid; grid-template-columns: repeat(3, minmax(0, 1fr)); gap: 32px; }
   .columns p { margin-top: 4px; }
   summary { cursor: pointer; color: var(--muted); width: fit-content; }
+  @media (max-width: 1000px) {
+    .top, .proof { grid-template-columns: minmax(0, 1fr); }
+    aside { grid-area: auto; display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); margin-top: 24px; padding: 16px 0 0; border-left: 0; border-top: 1px solid var(--line); }
+  }
 </style>

@@ -11,14 +11,14 @@
   import { href, route } from '../state/route.svelte';
   import { theme } from '../state/theme.svelte';
   import { filterOf } from '../words/filter';
-  import { capital, headlineOfRow, nameOf, nouns, phraseOf, plain } from '../words/phrases';
+  import { capital, headlineOfRow, nameOf, nouns, phraseOf, placeOf, plain } from '../words/phrases';
   import { count, plural } from '../words/units';
 
   const answer = answerOf(api.map);
   const list = answerOf(api.findings);
   const map = $derived(answer.value);
   const world = $derived(map && layOut(map));
-  const texts = $derived(map?.faults.map((fault) => `${nouns[fault.kind]} ${fault.kind} ${fault.function} ${fault.file} ${fault.text}`.toLowerCase()) ?? []);
+  const texts = $derived(map?.faults.map((fault) => `${nouns[fault.kind]} ${fault.kind} ${nameOf(fault)} ${fault.function ?? ''} ${placeOf(fault)} ${fault.text ?? ''}`.toLowerCase()) ?? []);
   const filter = $derived(filterOf(route.query.get('q') ?? ''));
   const open = $derived(new Set(route.query.getAll('open')));
   const finding = $derived(route.query.get('finding') ?? '');
@@ -27,6 +27,8 @@
   const shownLoops = $derived(loops.filter((one) => one.finding === (finding || loops[0]?.finding)));
   const fault = $derived(map?.faults[Number(route.query.get('fault') ?? -1)]);
   const shown = $derived(world?.components.map((component) => ({ ...component, faults: component.faults.filter((one) => filter(texts[one] ?? '')) })).filter((one) => one.faults.length > 0) ?? []);
+  const matches = $derived(route.query.get('q')?.trim() ? shown.flatMap((component) => component.faults.map((at) => ({ at, component: component.name }))) : undefined);
+  const mostMatches = 20;
   const neighbours = $derived.by(() => {
     const at = Number(route.query.get('fault') ?? -1);
     const causes = new Set<number>(), effects = new Set<number>();
@@ -49,8 +51,8 @@
     return () => drawn.destroy();
   });
   $effect(() => {
-    void theme.theme;
-    canvas?.show({ open, visible: (one) => filter(texts[one] ?? ''), lit: map?.findings?.[finding] ?? [] });
+    void theme.isDark;
+    canvas?.show({ open, visible: (one) => filter(texts[one] ?? ''), lit: map?.findings?.[finding] ?? [] }, fault && Number(route.query.get('fault')));
   });
 
   useKeys('Map', [
@@ -66,7 +68,7 @@
 {#if answer.problem && !map}
   <p class="problem">{answer.problem}</p>
 {:else if map?.faults.length === 0 && loops.length > 0}
-  <article class="page"><h1>What sustains each outage</h1><LoopList {loops} /></article>
+  <article class="page"><h1>What sustains each outage</h1><LoopList {loops} rounds /></article>
 {:else if map?.faults.length === 0}
   <p class="problem">The map shows what sustains an outage, and no outage or cycle was found yet. The <a href={href('')}>overview</a> shows what was tried.</p>
 {:else if map && world}
@@ -78,6 +80,20 @@
         <option value="">{loops.length > 0 ? 'the first outage' : 'none'}</option>
         {#each (list.value?.findings ?? []).filter((row) => !row.outage && (map.findings?.[row.id] ?? row.soak)).slice(0, 300) as row (row.id)}<option value={row.id}>{row.rank}. {plain(headlineOfRow(row))}</option>{/each}
       </select></label>
+      {#if matches}
+        <section class="matches" aria-label="Matches">
+          <h2>{plural(matches.length, 'match', 'matches')}</h2>
+          <ul>
+            {#each matches.slice(0, mostMatches) as { at, component } (at)}
+              {const one = $derived(map.faults[at]!)}
+              <li><button class="quiet" aria-pressed={one === fault} onclick={() => set({ fault: String(at), open: [...new Set([...open, component])] })}>
+                <span class="cut"><KindMark kind={one.kind} /> {nameOf(one)}</span><code class="cut muted" title={placeOf(one)}>{placeOf(one).split('/').at(-1)}</code>
+              </button></li>
+            {/each}
+            {#if matches.length > mostMatches}<li class="muted">and {count(matches.length - mostMatches)} more</li>{/if}
+          </ul>
+        </section>
+      {/if}
       {#if fault}
         <section class="fault">
           <h2><Phrase phrase={capital(phraseOf(fault))} /></h2>
@@ -98,7 +114,7 @@
       </section>
     </aside>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    {#if shownLoops.length > 0}<div class="loops" tabindex="0" role="group" aria-label="Outages in soak trials"><LoopList loops={shownLoops} /></div>{/if}
+    {#if shownLoops.length > 0}<div class="loops" tabindex="0" role="group" aria-label="Outages in soak trials"><LoopList loops={shownLoops} rounds /></div>{/if}
     <div class="canvas" bind:this={element} role="img" aria-label="Map of {plural(map.faults.length, 'fault')} and {plural(map.from.length, 'effect')}; the list beside it has the same"></div>
     <p class="legend muted">{plural(map.faults.length, 'fault')}, {plural(map.from.length, 'effect')}. An arrow leads from a cause to its effect; point at a component to see all of its arrows, click it to see its faults.</p>
   </div>
@@ -113,9 +129,12 @@
   li label .cut { flex: 1; }
   h2 { font-size: 13px; margin-bottom: 4px; }
   h3 { margin: 8px 0 2px; color: var(--muted); font-weight: 550; }
+  .matches ul { max-height: 34vh; overflow-y: auto; }
+  .matches button { display: grid; gap: 0; width: 100%; height: auto; padding: 3px 6px; color: var(--text); text-align: left; outline-offset: -2px; }
+  .matches [aria-pressed='true'] { background: var(--hover); }
   .fault a { text-decoration: none; }
   .fault a:hover { text-decoration: underline; }
-  .loops { max-height: 46vh; overflow-y: auto; padding: 0 24px; border-bottom: 1px solid var(--line); }
+  .loops { --sticky: 0px; max-height: 46vh; overflow-y: auto; padding: 0 24px; border-bottom: 1px solid var(--line); }
   .canvas { grid-area: 2 / 2; background: var(--surface); }
   .legend { position: absolute; right: 16px; bottom: 10px; padding: 2px 8px; background: var(--surface); border-radius: 6px; pointer-events: none; }
 </style>

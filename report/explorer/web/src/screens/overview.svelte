@@ -1,6 +1,7 @@
 <!-- The state of the campaign in one sentence, the findings to begin with, and what this rests on. -->
 <script lang="ts">
   import { api } from '../api/answers';
+  import Brief from '../finding/brief.svelte';
   import Phrase from '../marks/phrase.svelte';
   import FindingCard from '../parts/finding_card.svelte';
   import Notices from '../parts/notices.svelte';
@@ -63,7 +64,14 @@
     {#if damage.length > 0}
       <section>
         <header><h2>Permanent failures</h2><span class="muted">the system does not recover, although no loop sustains the outage</span></header>
-        <ul class="card">{#each damage as one, i (i)}<li><Phrase phrase={marked(one.words)} /></li>{/each}</ul>
+        <ul class="card">
+          {#each damage as one, i (i)}
+            <li>
+              {#if one.diagnosis && one.brief}<Brief brief={one.brief} /><a href={href(`failures/${i + 1}`)}>The diagnosis of this failure of soak {one.soak}</a>
+              {:else}<Phrase phrase={marked(one.words)} />{/if}
+            </li>
+          {/each}
+        </ul>
         <p class="all"><a href={href('runs', { of: 'soaks' })}>The soak trials, with their output</a></p>
       </section>
     {/if}
@@ -95,6 +103,7 @@
   header { display: flex; align-items: baseline; gap: 10px; }
   .all { margin-top: 10px; }
   li { padding: 8px 12px; overflow-wrap: anywhere; }
+  li :global(dl) { margin: 0 0 6px; }
   li + li { border-top: 1px solid var(--line); }
   .two { display: grid; grid-template-columns: 1fr 1fr; gap: 48px; }
   dl > div { display: grid; grid-template-columns: 1fr auto; padding: 7px 0; border-bottom: 1px solid var(--line); }
