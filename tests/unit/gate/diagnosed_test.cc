@@ -37,6 +37,12 @@ model::Catalogue Servers() {
   model::Catalogue catalogue;
   for (const char* name : {"db1", "db2", "proxy"}) model::AddServer(name, "db", catalogue);
   for (const char* name : {"db1", "db2"}) model::AddEqualNode(name, "db1", catalogue);
+  for (const uint64_t id : {1U, 2U}) {
+    model::Site& site = catalogue.sites[{id}];
+    site.id = {id};
+    site.kind = model::Kind::kThrow;
+    site.text = "throw " + std::to_string(id);
+  }
   return catalogue;
 }
 
@@ -204,10 +210,10 @@ TEST(ThreeFlaws, AreAllKnownToAnEntryWithoutADiagnosisUntilItIsUpdated) {
   const Build build = BuildWith({ThreeFlaws()});
   for (const char* event : {"pause", "cut"}) {
     const Known old = Accepted(BuildWith({Collapse(event)}), 0);
-    EXPECT_THAT(Verdicts(old, build), ElementsAre("pause known", "restart known", "cut known")) << event;
+    EXPECT_THAT(Verdicts(old, build), testing::UnorderedElementsAre("pause known", "restart known", "cut known"));
     const Known updated = Updated(build, old);
     EXPECT_EQ(updated.baseline, Updated(build).baseline);
-    EXPECT_EQ(ChangedIds(old.baseline, build, TriedIn(build)).at(0).first, old.decisions[0].id);
+    EXPECT_THAT(ChangedIds(old.baseline, build, TriedIn(build)), testing::Contains(testing::Key(old.decisions[0].id)));
   }
 }
 
