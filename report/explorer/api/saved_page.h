@@ -3,7 +3,8 @@
 //
 //   the page + the answers that it would ask for => SavedPage() => HTML
 //
-// What is rarely looked at is left out; the page says so there.
+// It holds the findings with the trials and sites that they link to, each up to a limit. The page says where something
+// is left out.
 #pragma once
 
 #include <string>
