@@ -18,8 +18,8 @@ bool AreOfOneSoak(const Story& one, const Story& other) {
 std::string KeyText(const model::DiagnosisKey& key) {
   const auto part = [](const char* lead, const std::string& text) { return text.empty() ? "" : lead + text; };
   const model::StepKey& step = key.fails;
-  const std::string text = fmt::format("the failing step `{}` in {}{}{}", ToName(step.kind), step.node,
-                                       part(" with ", step.peer), step.text.empty() ? "" : " (" + step.text + ")");
+  std::string text = fmt::format("the failing step `{}` in {}{}{}", ToName(step.kind), step.node,
+                                 part(" with ", step.peer), step.text.empty() ? "" : " (" + step.text + ")");
   if (!key.cure) return text;
   return fmt::format("{} and the cure `{}`{}{}", text, ToName(key.cure->kind), part(" of ", key.cure->node),
                      part(" with ", key.cure->peer));
