@@ -305,6 +305,11 @@ Account AccountOf(const Catalogue& catalogue, const Confirmation& outage) {
     account.symptom += " " + stuck;
   if (outage.amplifier) account.cause += " " + Amplification(catalogue, outage, *outage.amplifier);
   if (outage.diagnosis) account.brief = BriefOf(catalogue, outage).Paragraph();
+  // That a server logs and connects again and again, its failing round shows step by step.
+  if (TellsLog(outage.diagnosis.get()))
+    std::erase_if(account.failures, [](const FaultInWords& one) {
+      return model::IsActivity(one.fault) && model::ActivityOf(one.fault.site) != model::Activity::kSignal;
+    });
   return account;
 }
 

@@ -82,7 +82,7 @@ std::vector<std::string> LimitItems(const model::Diagnosis& diagnosis) {
   if (!diagnosis.debug_packages.empty())
     items.push_back(fmt::format("Install {} for function names and line numbers, and run `csnake soak --diagnose`.",
                                 fmt::join(diagnosis.debug_packages | std::views::transform(package), " and ")));
-  if (!diagnosis.is_complete) items.emplace_back("It was cut short; `csnake soak --diagnose` makes it anew.");
+  if (!diagnosis.is_complete) items.emplace_back("It is incomplete; `csnake soak --diagnose` makes it anew.");
   return items;
 }
 

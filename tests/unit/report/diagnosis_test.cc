@@ -10,6 +10,7 @@
 #include <string>
 
 #include "cli/soaks.h"
+#include "model/runs/activity.h"
 #include "report/formats/drawing.h"
 #include "report/formats/formats.h"
 #include "report/formats/json_parts.h"
@@ -174,12 +175,15 @@ TEST(Diagnosis, ALongRoundKeepsTheStepsAroundItsMarks) {
 }
 
 TEST(Diagnosis, OlderEvidenceThatOnlyRepeatsItIsLeftOut) {
-  const Sample sample = WithDiagnosis(Repeating());
+  Sample sample = WithDiagnosis(Repeating());
+  model::AddServer("replica", "server", sample.catalogue);
+  model::Confirmation& outage = sample.findings.confirmations.back();
+  outage.failures.push_back({.fault = model::FaultOf(model::Activity::kConnect, "replica"), .per_second = 2});
   const Subject subject = sample.subject();
-  const model::Confirmation& outage = sample.findings.confirmations.back();
   for (const std::string& text : {Tell(sample.catalogue, outage, 100), ToSummary(subject), ToHtml(subject)})
-    EXPECT_THAT(text, AllOf(Not(HasSubstr("node # is dead")), Not(HasSubstr("its cause is not known")),
-                            Not(HasSubstr("no experiment tested this step")), HasSubstr("3 of 3 instances")));
+    EXPECT_THAT(text, AllOf(Not(HasSubstr("node # is dead")), Not(HasSubstr(" connects 2")),
+                            Not(HasSubstr("its cause is not known")), Not(HasSubstr("no experiment tested this step")),
+                            HasSubstr("3 of 3 instances")));
   EXPECT_THAT(Tell(sample.catalogue, outage, 100, {.whole = true}), HasSubstr("node # is dead"));
 }
 
