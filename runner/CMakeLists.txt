@@ -18,6 +18,11 @@ target_sources(csnake_runner PRIVATE system/added_loads.cc system/questions.cc s
 target_sources(csnake_runner PRIVATE system/server_folder.cc process/shared_memory.cc system/soak_activity.cc system/soak_signals.cc)
 target_sources(csnake_runner PRIVATE health/durations.cc system/folder_watch.cc system/kept_logs.cc health/signal_reader.cc health/metric_reader.cc)
 target_sources(csnake_runner PRIVATE intercept/keeper/raw_waits.cc process/output.cc process/suspensions.cc system/log_tally.cc system/open_files.cc)
+set(examine examine/connections.cc examine/go_names.cc examine/log_join.cc examine/sampler.cc examine/sockets.cc
+            examine/symbols.cc examine/tracer.cc system/examination.cc)
+target_sources(csnake_runner PRIVATE ${examine})
+pkg_check_modules(LIBDW REQUIRED IMPORTED_TARGET libdw)
+target_link_libraries(csnake_runner PRIVATE PkgConfig::LIBDW)
 # Started for each run, so it has nothing to load.
 add_executable(csnake-supervisor process/descendants.cc process/followers.cc process/namespaces.cc process/supervisor.cc process/system_time.cc
                                  intercept/relay/join.cc intercept/relay/line.cc ../store/programs/elf_file.cc)
@@ -37,9 +42,10 @@ target_link_libraries(csnake-scrape PRIVATE csnake_options Boost::headers Thread
 target_include_directories(csnake-scrape PRIVATE ${PROJECT_SOURCE_DIR})
 install(TARGETS csnake-scrape RUNTIME)
 
-add_dependencies(csnake_runner csnake-relay csnake-scrape csnake-supervisor csnake_activity csnake_simulated)
-csnake_batch(csnake_runner 8 tests/adapters/catch2.cc intercept/keeper/simulated_clock.cc tests/held/held_run.cc health/health_readers.cc health/numbers.cc system/questions.cc system/soak.cc system/verify.cc)
+add_dependencies(csnake_runner csnake-relay csnake-scrape csnake-supervisor csnake_activity csnake_simulated csnake_trace)
+csnake_batch(csnake_runner 8 tests/adapters/catch2.cc intercept/keeper/simulated_clock.cc tests/held/held_run.cc health/health_readers.cc health/numbers.cc system/questions.cc system/soak.cc system/verify.cc ${examine})
 
 add_subdirectory(intercept/activity)
 add_subdirectory(intercept/clocks)
 add_subdirectory(intercept/relay)
+add_subdirectory(intercept/trace)

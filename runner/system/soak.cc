@@ -6,12 +6,15 @@
 
 #include "config/soaks/schedule.h"
 #include "config/soaks/victims.h"
+#include "model/trials/node.h"
+#include "runner/examine/tracer.h"
 #include "runner/intercept/keeper/mapped_code.h"
 #include "runner/intercept/keeper/preload.h"
 #include "runner/process/process.h"
 #include "runner/process/process_tree.h"
 #include "runner/process/shared_memory.h"
 #include "runner/system/added_loads.h"
+#include "runner/system/examination.h"
 #include "runner/system/kept_logs.h"
 #include "runner/system/links.h"
 #include "runner/system/shared_files.h"
@@ -59,6 +62,7 @@ struct Parts {
   Command command;  // Of the soak's `run`.
   Command health;
   SoakActivity activity;
+  std::unique_ptr<Tracer> tracer;  // Null: the instance is not traced.
 };
 
 std::string Section(const std::string& title, const std::string& file, size_t bytes_max) {
@@ -82,6 +86,10 @@ class RunningSoak : public Soak {
         signals_(parts_.commands, parts_.command.output) {
     for (const SoakServer& server : servers_.all()) kept_.Add(server.config().name, server.output());
     kept_.Add("the load", parts_.command.output);
+    if (!parts_.tracer) return;
+    for (const config::Server& server : soak.servers)
+      parts_.tracer->GiveTo(server.name, servers_.Find(server.name)->command());
+    examination_.emplace(*parts_.tracer, parts_.commands, servers_, load_, tree_);
   }
   ~RunningSoak() override {
     code_.Look(tree_.Find());
@@ -184,6 +192,7 @@ class RunningSoak : public Soak {
         if (std::string why = WhyNoActivity(pid); !why.empty()) return why;
     return "";
   }
+  Examination* examination() override { return examination_ ? &*examination_ : nullptr; }
   std::string WhyNoHealth() const override { return health_.WhyNone(); }
   std::string Output() const override {
     if (servers_.all().empty()) return TailOf(parts_.command.output, kOutputTail);
@@ -212,6 +221,7 @@ class RunningSoak : public Soak {
     for (const SoakServer& server : servers_.all()) logs_.Look(server.output());
     logs_.Look(parts_.command.output);
     kept_.Look(now_ns);
+    if (examination_) examination_->Look();
     parts_.activity.CountLogLines();
   }
 
@@ -308,6 +318,7 @@ class RunningSoak : public Soak {
   SoakSignals signals_;
   SoakLogs logs_{parts_.commands.simulated() != nullptr};
   KeptLogs kept_{parts_.commands.simulated() != nullptr};
+  std::optional<Examination> examination_;
   std::string missed_output_;
   FileClaims files_;
   FolderWatch folders_{parts_.commands};
@@ -322,7 +333,7 @@ class RunningSoak : public Soak {
 };
 
 Result<Parts> Prepare(const config::Config& config, const config::Soak& soak, const model::SoakSetup& setup,
-                      model::Clock clock, const Relaying& relaying, const std::string& path) {
+                      model::Clock clock, const Relaying& relaying, bool is_traced, const std::string& path) {
   auto directory = std::make_unique<OwnDirectory>(path);
   for (const auto& [name, value] : setup.condition.scales)
     if (!soak.scales.contains(name))
@@ -346,8 +357,11 @@ Result<Parts> Prepare(const config::Config& config, const config::Soak& soak, co
   auto activity = SoakActivity::Make(soak, path, commands->links());
   if (!activity) return std::unexpected(activity.error());
   activity->GiveToLoad(command);
-  return Parts{std::move(directory), *std::move(commands), *std::move(page),    *std::move(margins),
-               std::move(command),   std::move(asking),    *std::move(activity)};
+  auto tracer = is_traced ? Tracer::Make(path, PatternOf) : nullptr;
+  if (!tracer) return std::unexpected(tracer.error());
+  if (is_traced) (*tracer)->GiveTo(std::string(soak.servers.empty() ? "" : model::kLoadNode), command);
+  return Parts{std::move(directory), *std::move(commands), *std::move(page),     *std::move(margins),
+               std::move(command),   std::move(asking),    *std::move(activity), *std::move(tracer)};
 }
 
 }  // namespace
@@ -369,10 +383,11 @@ std::vector<model::SoakSetup> SetupsOf(const config::Soak& soak) {
 
 Result<std::unique_ptr<Soak>> StartSoak(const config::Config& config, const config::Soak& soak,
                                         const model::SoakSetup& setup, RunDirectories& directories,
-                                        const std::atomic<int>& stop, model::Clock clock, const Relaying& relaying) {
+                                        const std::atomic<int>& stop, model::Clock clock, const Relaying& relaying,
+                                        bool is_traced) {
   const auto path = directories.Add();
   if (!path) return std::unexpected(path.error());
-  auto parts = Prepare(config, soak, setup, clock, relaying, *path);
+  auto parts = Prepare(config, soak, setup, clock, relaying, is_traced, *path);
   if (!parts) return std::unexpected(parts.error());
   auto system = std::make_unique<RunningSoak>(config, soak, *std::move(parts));
   if (const auto started = system->Start(stop); !started) return std::unexpected(started.error());

@@ -31,6 +31,8 @@
 
 namespace csnake::runner {
 
+class Examination;
+
 // Two measures of the requests that a load has offered. Each stays 0 for a load that does not show it.
 struct Offers {
   uint64_t sent = 0;      // What it has printed after "sent/s: ".
@@ -160,6 +162,8 @@ class Soak {
   virtual std::string WhyNoHealth() const { return ""; }
   // Why the activities of a server pass CSnake by, as "it is written in Go". Empty: nothing says that they do.
   virtual std::string WhyUnseen(const std::string& /*server*/) { return ""; }
+  // For a diagnosis (examination.h). Null unless it was started with a trace.
+  virtual Examination* examination() { return nullptr; }
 };
 
 // Every choice of `vary`, in the order of csnake.yml; one without settings when nothing varies.
@@ -181,6 +185,7 @@ inline const std::atomic<int> kNeverStop = 0;
 model::Result<std::unique_ptr<Soak>> StartSoak(const config::Config& config, const config::Soak& soak,
                                                const model::SoakSetup& setup, RunDirectories& directories,
                                                const std::atomic<int>& stop = kNeverStop,
-                                               model::Clock clock = model::Clock::kReal, const Relaying& relaying = {});
+                                               model::Clock clock = model::Clock::kReal, const Relaying& relaying = {},
+                                               bool is_traced = false);
 
 }  // namespace csnake::runner

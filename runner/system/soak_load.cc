@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <csignal>
 #include <string>
 #include <utility>
 
@@ -21,12 +22,28 @@ SoakLoad::SoakLoad(Command command, const SoakCommands& commands, ProcessTree& s
     : command_(std::move(command)), commands_(commands), system_(system) {}
 
 SoakLoad::~SoakLoad() {
+  if (is_paused_) Continue();
   if (process_) EndInTurn(*process_, commands_);
 }
 
 void SoakLoad::End() {
   if (process_) EndInTurn(*process_, commands_);
   process_.reset();
+}
+
+void SoakLoad::Signal(int number) {
+  for (const pid_t pid : own_.Find())
+    if (const auto held = own_.Hold(pid)) held->Signal(number);
+}
+
+void SoakLoad::Pause() {
+  is_paused_ = true;
+  Signal(SIGSTOP);
+}
+
+void SoakLoad::Continue() {
+  is_paused_ = false;
+  Signal(SIGCONT);
 }
 
 Result<void> SoakLoad::Start() {
@@ -72,7 +89,7 @@ Result<void> SoakLoad::Look(SoakState& state) {
     if (auto noted = NoteEnd(process_->End(), state); !noted) return noted;
     process_.reset();
   }
-  if (!process_ && commands_.NowNs() >= next_start_ns_) {
+  if (!process_ && !is_paused_ && commands_.NowNs() >= next_start_ns_) {
     ++restarts_;
     if (auto started = Start(); !started) return started;
   }

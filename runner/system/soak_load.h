@@ -26,16 +26,20 @@ class SoakLoad {
   // Errors: kUnavailable  it cannot be started.
   model::Result<void> Start();
   void End();  // The next Look() starts it again.
+  // It stands still until Continue(). If it has ended, it is not started meanwhile.
+  void Pause();
+  void Continue();
   // Starts it again when that is due, and writes what `state` says about it. `state` has its health and servers.
   // Errors: kUnavailable  it has ended several times and has never worked; the message has its output.
   model::Result<void> Look(SoakState& state);
   const std::string& failure() const { return failure_; }  // How it last ended badly, with its output.
   bool Owns(pid_t pid) const { return own_.Hold(pid).has_value(); }
   void EndIfFrozen() {
-    if (process_) process_->EndIfFrozen();
+    if (process_ && !is_paused_) process_->EndIfFrozen();
   }
 
  private:
+  void Signal(int number);
   model::Result<void> NoteEnd(const model::Result<Exit>& exit, const SoakState& state);
 
   Command command_;
@@ -49,6 +53,7 @@ class SoakLoad {
   std::string failure_;
   int restarts_ = 0;
   bool has_worked_ = false;
+  bool is_paused_ = false;
 };
 
 }  // namespace csnake::runner

@@ -48,6 +48,7 @@ class SoakServer {
   }
 
   const config::Server& config() const { return server_; }
+  Command& command() { return command_; }  // Of its next start.
   Phase phase() const { return phase_; }
   uint32_t restarts() const { return restarts_; }  // After it had ended by itself.
   std::string LostProgram() const { return process_ ? process_->LostProgram() : ""; }

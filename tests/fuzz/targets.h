@@ -35,6 +35,8 @@ void Health(std::string_view bytes);
 void Metrics(std::string_view bytes);  // The same for a page of Prometheus metrics.
 // In letters.cc. What csnake and a Slurm task write to each other.
 void Letters(std::string_view bytes);
+// In go_names.cc. The table of functions in a Go program.
+void GoNames(std::string_view bytes);
 // In preprocessed.cc. What the compiler wrappers read: line markers, GCC's text and messages.
 void Preprocessed(std::string_view bytes);
 

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "runner/intercept/activity/page.h"
+#include "runner/intercept/trace/page.h"
 #include "runner/process/process_tree.h"
 #include "store/programs/elf_file.h"
 
@@ -85,7 +86,8 @@ void Preload(const std::string& library, Command& command) {
   // The libraries of the clocks call their own functions directly, so nothing behind them would see those calls.
   const size_t clocks = all.find("libcsnake_");
   const size_t before = clocks == std::string::npos ? clocks : all.find_last_of("=: ", clocks);
-  if (before != std::string::npos && library.ends_with(CSNAKE_ACTIVITY_LIBRARY))
+  if (before != std::string::npos &&
+      (library.ends_with(CSNAKE_ACTIVITY_LIBRARY) || library.ends_with(CSNAKE_TRACE_LIBRARY)))
     all.insert(before + 1, library + ":");
   else
     all += (all == kPreload ? "" : ":") + library;

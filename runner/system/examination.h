@@ -1,0 +1,58 @@
+// runner/system/examination.h — what a diagnosis can see of a running instance, and the remedies that it can apply.
+#pragma once
+
+#include <sys/types.h>
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "model/status.h"
+#include "model/trials/trace.h"
+
+namespace csnake::runner {
+
+class ProcessTree;
+class SoakCommands;
+class SoakLoad;
+class SoakServers;
+class Tracer;
+
+// Threads: one at a time.
+class Examination {
+ public:
+  // All arguments outlive it.
+  Examination(Tracer& tracer, const SoakCommands& commands, SoakServers& servers, SoakLoad& load, ProcessTree& system)
+      : tracer_(tracer), commands_(commands), servers_(servers), load_(load), system_(system) {}
+
+  void Look();  // Before the output is freed.
+  model::Trace Read();
+  // It leaves `signals` empty. Simulated time stands meanwhile. Call it with stacks only after the instance's verdict.
+  model::InstanceSample Sample(bool with_stacks);
+  std::map<pid_t, std::string> NodesOfProcesses();
+  const std::string& directory() const;  // Of the run.
+
+  // Finish() ends a remedy that has a length. Errors: kUnavailable  it cannot be applied; the message is a clause.
+  model::Result<void> Begin(const model::Remedy& remedy);
+  void Finish(const model::Remedy& remedy);
+
+ private:
+  using Links = std::map<std::pair<std::string, std::string>, std::map<pid_t, std::set<uint64_t>>>;
+
+  void NoteProcesses();
+  void SampleStacks(pid_t process, const std::string& node, model::NodeSample& sample);
+  Links OpenLinks();
+  model::Result<void> Reset(const model::Remedy& remedy);
+  bool IsRelayed() const;
+
+  Tracer& tracer_;
+  const SoakCommands& commands_;
+  SoakServers& servers_;
+  SoakLoad& load_;
+  ProcessTree& system_;
+  int64_t processes_due_ns_ = 0;
+};
+
+}  // namespace csnake::runner
