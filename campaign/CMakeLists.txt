@@ -1,7 +1,7 @@
 csnake_library(campaign SOURCES analysis.cc soaks/unmeasured_outages.cc tests/exclusions.cc tests/leads.cc tests/experiments.cc merge.cc phases.cc soaks/put_to_test.cc tests/refusals.cc renew.cc tests/single_runs.cc soaks/soak_campaign.cc soaks/soak_story.cc
                PUBLIC csnake::model csnake::config csnake::impact csnake::runner csnake::soak csnake::solver csnake::store PRIVATE csnake::slurm csnake::fca csnake::stitcher fmt::fmt)
 # The loop that makes soak trials.
-target_sources(csnake_campaign PRIVATE soaks/preview.cc soaks/session.cc soaks/trial_words.cc)
+target_sources(csnake_campaign PRIVATE soaks/preview.cc soaks/diagnoses.cc soaks/session.cc soaks/trial_words.cc)
 # What a verdict rests on.
 target_sources(csnake_campaign PRIVATE gating/anew.cc gating/basis.cc)
 # Experiments with the tests.

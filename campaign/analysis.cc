@@ -145,7 +145,9 @@ Result<Analysis> Analyze(const store::Campaign& campaign, const config::Config& 
   static_cast<store::StoredAnalysis&>(*analysis) = *std::move(known);
   auto stored = campaign.ReadTrials();
   if (!stored) return std::unexpected(stored.error());
-  soak::View view = soak::ViewOf(config, analysis->catalogue, *std::move(stored));
+  auto diagnosed = soak::DiagnosedView(config, analysis->catalogue, *std::move(stored), campaign);
+  if (!diagnosed) return std::unexpected(diagnosed.error());
+  soak::View& view = *diagnosed;
   analysis->trials = static_cast<size_t>(
       std::ssize(view.trials) - std::ranges::count(view.trials, model::Outcome::kNotMade, &model::Trial::outcome));
   auto sweeps = store::ReadSweeps(campaign);

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "campaign/impact/stale.h"
+#include "store/campaign/diagnoses.h"
 #include "store/campaign/sweeps.h"
 #include "store/campaign/trial_key.h"
 
@@ -141,6 +142,18 @@ Result<size_t> MergeTrials(const store::Campaign& in, store::Campaign& out) {
   return added;
 }
 
+// Those whose trial the merged campaign has.
+Result<void> MergeDiagnoses(const store::Campaign& in, store::Campaign& out) {
+  const auto trials = out.ReadTrials();
+  if (!trials) return std::unexpected(trials.error());
+  auto all = store::ReadDiagnoses(out, *trials);
+  const auto added = store::ReadDiagnoses(in, *trials);
+  if (!all || !added) return std::unexpected(all ? added.error() : all.error());
+  for (const model::Diagnosis& one : *added)
+    if (std::ranges::count(*all, one.trial_made_ns, &model::Diagnosis::trial_made_ns) == 0) all->push_back(one);
+  return store::WriteDiagnoses(*all, out);
+}
+
 }  // namespace
 
 Result<Merged> Merge(const store::Campaign& in, const std::string& name, store::Campaign& out) {
@@ -159,6 +172,7 @@ Result<Merged> Merge(const store::Campaign& in, const std::string& name, store::
   const auto trials = MergeTrials(in, out);
   if (!trials) return std::unexpected(trials.error());
   merged.trials = *trials;
+  if (auto good = MergeDiagnoses(in, out); !good) return std::unexpected(good.error());
   const auto sweeps = store::ReadSweeps(in);
   if (!sweeps) return std::unexpected(sweeps.error());
   if (auto good = store::WriteSweeps(*sweeps, out); !good) return std::unexpected(good.error());

@@ -16,4 +16,8 @@ target_sources(csnake_soak PRIVATE findings/by_diagnosis.cc findings/conclusions
 target_sources(csnake_soak PRIVATE search/agenda.cc search/costs.cc search/events.cc search/loads.cc search/order.cc
                                    search/recoveries.cc search/required.cc search/search.cc search/stalls.cc search/wanted.cc)
 target_sources(csnake_soak PRIVATE run/repeated_lines.cc search/clock_check.cc)
-csnake_batch(csnake_soak 6 untried.cc ${judge})
+set(diagnose diagnose/cases.cc diagnose/compare.cc diagnose/functions.cc diagnose/observed.cc diagnose/overload.cc
+             diagnose/remedies.cc diagnose/repeats.cc diagnose/rounds.cc diagnose/waits.cc)
+target_sources(csnake_soak PRIVATE ${diagnose})
+target_sources(csnake_soak PRIVATE run/diagnoser.cc run/experiments.cc run/hold.cc run/instance.cc run/laboratory.cc run/recording.cc)
+csnake_batch(csnake_soak 6 untried.cc ${judge} ${diagnose} run/diagnoser.cc run/experiments.cc run/instance.cc)

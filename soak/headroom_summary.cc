@@ -17,17 +17,17 @@ namespace csnake::soak {
 namespace {
 
 using model::SeenHeadroom;
-using Seen = std::vector<SeenHeadroom>;
+using Readings = std::vector<SeenHeadroom>;
 
 double Nearness(const SeenHeadroom& seen) { return NearnessOf(seen.margin); }
 
 // A trigger that leaves a margin alone comes near by chance at times, so one that tells a length is preferred.
-const SeenHeadroom& Nearest(const Seen& trials) {
+const SeenHeadroom& Nearest(const Readings& trials) {
   return *std::ranges::max_element(
       trials, {}, [](const SeenHeadroom& seen) { return std::pair(seen.margin.fires_after_ns > 0, Nearness(seen)); });
 }
 
-void Add(Seen trials, model::HeadroomSummary& summary) {
+void Add(Readings trials, model::HeadroomSummary& summary) {
   if (std::ranges::none_of(trials, [](const SeenHeadroom& seen) { return Nearness(seen) == 1; })) {
     const SeenHeadroom& nearest = Nearest(trials);
     if (Nearness(nearest) == kUnmeasured)
@@ -72,7 +72,7 @@ void AddUnreached(const model::Catalogue& catalogue, std::span<const store::Swee
 
 model::HeadroomSummary SummariseHeadroom(const model::Catalogue& catalogue, std::span<const model::Trial> trials,
                                          std::span<const store::Sweep> sweeps) {
-  std::map<model::Fault, Seen> by_fault;
+  std::map<model::Fault, Readings> by_fault;
   for (const model::Trial& trial : trials) {
     if (!model::IsAsConfigured(trial)) continue;
     for (const model::Margin& margin : trial.margins)
@@ -83,7 +83,7 @@ model::HeadroomSummary SummariseHeadroom(const model::Catalogue& catalogue, std:
   for (auto& [fault, seen] : by_fault) Add(std::move(seen), summary);
   std::ranges::stable_sort(summary.nearest, std::greater(), Nearness);
   std::ranges::stable_sort(summary.fired, {}, [](const SeenHeadroom& seen) { return seen.margin.fires_after_ns; });
-  for (Seen* list : {&summary.nearest, &summary.fired})
+  for (Readings* list : {&summary.nearest, &summary.fired})
     SortByThreshold(catalogue, *list, [](const SeenHeadroom& seen) { return seen.margin.fault.site; });
   SortByThreshold(catalogue, summary.unmeasured, [](const model::Fault& fault) { return fault.site; });
   AddUnreached(catalogue, sweeps, summary);

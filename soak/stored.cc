@@ -59,7 +59,9 @@ Result<Report> ReportOf(const config::Config& config, const model::Catalogue& ca
                         const std::vector<model::SoakSetup>& setups, const store::Campaign& campaign) {
   auto stored = OnlyOf(setups, campaign.ReadTrials());
   if (!stored) return std::unexpected(stored.error());
-  View view = ViewOf(config, catalogue, *std::move(stored));
+  auto diagnosed = DiagnosedView(config, catalogue, *std::move(stored), campaign);
+  if (!diagnosed) return std::unexpected(diagnosed.error());
+  View& view = *diagnosed;
   Report report;
   for (const model::SoakSetup& setup : setups) {
     const Trials some = TrialsOf(view.trials, setup);

@@ -3,8 +3,11 @@
 #include <map>
 #include <utility>
 
+#include "soak/diagnose/cases.h"
 #include "soak/evidence/background.h"
+#include "soak/findings/by_diagnosis.h"
 #include "soak/search/clock_check.h"
+#include "store/campaign/diagnoses.h"
 
 namespace csnake::soak {
 namespace {
@@ -36,6 +39,16 @@ View ViewOf(const config::Config& config, const model::Catalogue& catalogue, std
   for (model::Trial& trial : view.trials)
     if (model::HasSuspicion(trial) && view.conclusions.suspicions.upheld.contains(model::PlanOf(trial)))
       trial.outcome = model::Outcome::kStayed;
+  return view;
+}
+
+model::Result<View> DiagnosedView(const config::Config& config, const model::Catalogue& catalogue,
+                                  std::vector<model::Trial> stored, const store::Campaign& campaign) {
+  View view = ViewOf(config, catalogue, std::move(stored));
+  const auto diagnoses = store::ReadDiagnoses(campaign, view.trials);
+  if (!diagnoses) return std::unexpected(diagnoses.error());
+  AttachDiagnoses(*diagnoses, view.conclusions);
+  GroupByDiagnosis(catalogue, view.conclusions);
   return view;
 }
 

@@ -21,6 +21,9 @@ struct View {
 };
 
 View ViewOf(const config::Config& config, const model::Catalogue& catalogue, std::vector<model::Trial> stored);
+// The same, and its outages have their stored diagnoses and are grouped by them. Errors: those of the store.
+model::Result<View> DiagnosedView(const config::Config& config, const model::Catalogue& catalogue,
+                                  std::vector<model::Trial> stored, const store::Campaign& campaign);
 
 // View::trials before any suspicion is upheld. A search goes on from these. Errors: those of the store.
 model::Result<std::vector<model::Trial>> ValidTrials(const config::Config& config, const store::Campaign& campaign);

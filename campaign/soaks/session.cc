@@ -12,6 +12,7 @@
 #include <thread>
 #include <utility>
 
+#include "campaign/soaks/diagnoses.h"
 #include "campaign/soaks/trial_words.h"
 #include "config/processors.h"
 #include "config/soaks/find_soak.h"
@@ -23,6 +24,7 @@
 #include "soak/follow/shrink.h"
 #include "soak/judge/judge.h"
 #include "soak/judge/measures.h"
+#include "soak/run/diagnoser.h"
 #include "soak/run/recorder.h"
 #include "soak/run/relaying.h"
 #include "soak/run/spare.h"
@@ -72,8 +74,8 @@ SweepOptions SweepOf(const config::Config& config, const SessionOptions& options
 class Session {
  public:
   Session(const config::Config& config, const std::vector<SoakSetup>& setups, const SessionOptions& options,
-          std::span<const model::Trial> stored, SweepLog log, Sites& sites, store::Campaign& campaign,
-          runner::ProgressSink& sink, const std::atomic<int>& stop)
+          std::span<const model::Trial> stored, SweepLog log, Diagnoses diagnoses, Sites& sites,
+          store::Campaign& campaign, runner::ProgressSink& sink, const std::atomic<int>& stop)
       : config_(config),
         setups_(setups),
         options_(options),
@@ -83,6 +85,7 @@ class Session {
         stop_(stop),
         agenda_(SubjectsOf(config, setups), stored, SweepOf(config, options), options.machines.has_value()),
         log_(std::move(log)),
+        diagnoses_(std::move(diagnoses)),
         jobs_(JobsFor(config, setups, options)),
         machines_(options.machines ? options.machines->count : 1) {
     if (config.clock != "simulated") own_clocks_ = OwnClocksIn(stored);
@@ -97,6 +100,7 @@ class Session {
 
   Result<Report> Run(runner::RunDirectories& directories) {
     World world = RealWorld(config_, sites_, directories, halt_);
+    traced_ = RealWorld(config_, sites_, directories, halt_diagnoses_, true);
     world.note = [&](const std::string& text) {
       const Lock lock(mutex_);
       SayOnce(Severity::kNote, text);
@@ -110,7 +114,7 @@ class Session {
     {
       std::vector<std::jthread> workers;
       Lock lock(mutex_);
-      while (working_ > 0 || MayStart()) {
+      while (working_ > 0 || MayStart() || OwesDiagnosis()) {
         if (!options_.machines) spare_.Look(ElapsedNs());
         const int threads =
             std::max(std::min(Allowed(), working_ + Allowed() / machines_), MayAddSystem() ? working_ + 1 : 0);
@@ -118,6 +122,9 @@ class Session {
         changed_.wait_for(lock, std::chrono::milliseconds(200));
         ended_ = ended_ || (found_ && owed_ == 0);
         if (Stopped() || ended_ || failed_ || OutOfTime(GraceNs())) halt_ = runner::kStopStarting;
+        if (Stopped() || failed_ || begins_anew_ || OutOfTime(GraceNs()) ||
+            (ended_ && urgent_diagnoses_ == 0 && !OwesDiagnosis()))
+          halt_diagnoses_ = runner::kStopStarting;
         ShowProgress();
       }
       lock.unlock();
@@ -188,17 +195,53 @@ class Session {
                                [&](const SoakSetup& setup) { return jobs_.Fits({setup}, working_, spare_.cores()); });
   }
   bool MayStart() const { return !failed_ && !ended_ && !found_ && !Stopped() && !OutOfTime(); }
+  bool MayDiagnose() const {
+    return !options_.machines && !failed_ && !begins_anew_ && !Stopped() && !OutOfTime() && halt_diagnoses_ == 0;
+  }
+  // A search that ends at its first finding still diagnoses it, where that is quick.
+  bool OwesDiagnosis() const { return MayDiagnose() && diagnoses_.HasAny(true); }
+
+  // Returns whether there was an outage to diagnose. One that is not urgent waits until no trial is missing.
+  bool DiagnoseNext(bool is_urgent, Executor& recorder, Lock& lock) {
+    const bool has_room = working_ == 0 || (working_ < Allowed() && (is_urgent || diagnosing_ == 0));
+    const auto outage = MayDiagnose() && has_room ? diagnoses_.Take(is_urgent) : std::nullopt;
+    if (!outage) return false;
+    const double share = ShareOf({.plan = model::PlanOf(outage->shown)});
+    const bool in_parallel = Allowed() > 1 && HasRoomForTwo(config_, *outage, options_.jobs);
+    const std::string words = doing_ = WordsFor(*sites_.Now(), *outage);
+    ++working_, ++diagnosing_, taken_ += share, urgent_diagnoses_ += is_urgent ? 1 : 0;
+    lock.unlock();
+    recorder.EndSystem();
+    const auto keep = [&](const model::Diagnosis& diagnosis) {
+      const Lock own(mutex_);
+      if (auto good = diagnoses_.Store(diagnosis); !good) Fails(good.error());
+    };
+    const model::Diagnosis whole = Diagnose(config_, traced_, halt_diagnoses_, *outage, in_parallel, keep);
+    if (whole.shape != model::Shape::kUnknown || halt_diagnoses_ == 0) keep(whole);
+    lock.lock();
+    sink_.OnMessage(Severity::kNote,
+                    words + (whole.is_complete ? " is made" : " is not complete: " + whole.limits.back()));
+    --working_, --diagnosing_, taken_ -= share, urgent_diagnoses_ -= is_urgent ? 1 : 0;
+    changed_.notify_all();
+    return true;
+  }
 
   void Work(const World& world) {
     const auto executor = options_.machines ? options_.machines->executor(sites_, healthy_, halt_)
                                             : std::make_unique<Recorder>(config_, world, healthy_, halt_);
     Executor& recorder = *executor;
     Lock lock(mutex_);
-    while (MayStart()) {
+    while (MayStart() || OwesDiagnosis()) {
+      if (DiagnoseNext(true, recorder, lock)) continue;
+      if (!MayStart()) {
+        changed_.wait_for(lock, std::chrono::milliseconds(100));
+        continue;
+      }
       const auto task =
           agenda_.Take(recorder.running(), LeftNs(), GraceNs(), [&](const Task& next) { return HasRoom(next); });
       if (!task) {
-        ended_ = ended_ || agenda_.IsDone();
+        if (agenda_.IsDone() && DiagnoseNext(false, recorder, lock)) continue;
+        ended_ = ended_ || (agenda_.IsDone() && diagnosing_ == 0 && !(MayDiagnose() && diagnoses_.HasAny(false)));
         // A system that nobody looks at would go on with a gap in its counts, and take processors.
         lock.unlock();
         recorder.EndSystem();
@@ -374,6 +417,7 @@ class Session {
   void Learn(const SoakSetup& setup) {
     const SoakSearch& search = agenda_.SearchIn(setup);
     healthy_.Learn(setup, search.table().Controls(setup.condition));
+    diagnoses_.Update(search.table(), search.outages());
     int whole = 0;
     for (const Distinct& one : search.outages()) {
       const Outage& outage = *one.outage;
@@ -452,12 +496,15 @@ class Session {
   const std::atomic<int>& stop_;
   const SteadyClock::time_point begin_ = SteadyClock::now();
   Healthy healthy_;
-  std::atomic<int> halt_ = 0;  // As `stop_`, for trials that run: also when the budget is spent for good.
+  std::atomic<int> halt_ = 0;            // As `stop_`, for trials that run: also when the budget is spent for good.
+  std::atomic<int> halt_diagnoses_ = 0;  // The same for diagnoses.
+  World traced_;
 
   std::mutex mutex_;  // Everything below.
   std::condition_variable changed_;
   Agenda agenda_;
   SweepLog log_;
+  Diagnoses diagnoses_;
   Jobs jobs_;  // Of one machine.
   Spare spare_{config::UsableProcessors().count};
   int machines_;
@@ -475,7 +522,8 @@ class Session {
   runner::Attempt latest_;
   int64_t newest_ns_ = 0;  // Of all trials.
   int working_ = 0;
-  double taken_ = 0;     // Machines, by these.
+  int diagnosing_ = 0, urgent_diagnoses_ = 0;  // Of those that work.
+  double taken_ = 0;                           // Machines, by these.
   double on_spare_ = 0;  // Of that: by exploring trials on spare cores. Other trials do not wait for them.
   int systems_ = 0;      // The most that worked at once.
   size_t made_ = 0;
@@ -501,7 +549,10 @@ Result<Report> RunSession(const config::Config& config, const std::vector<SoakSe
   if (!stored) return std::unexpected(stored.error());
   auto directories = runner::RunDirectories::Make();
   if (!directories) return std::unexpected(directories.error());
-  Session session(config, setups, options, *stored, *std::move(log), sites, campaign, sink, stop);
+  auto diagnoses = Diagnoses::Read(campaign, *stored);
+  if (!diagnoses) return std::unexpected(diagnoses.error());
+  Session session(config, setups, options, *stored, *std::move(log), *std::move(diagnoses), sites, campaign, sink,
+                  stop);
   auto first = session.Run(**directories);
   if (!first || first->interrupted || !session.begins_anew()) return first;
   SessionOptions rest = options;

@@ -7,6 +7,7 @@
 #include "campaign/analysis.h"
 #include "campaign/impact/recording.h"
 #include "campaign/slurm/cluster.h"
+#include "campaign/soaks/diagnoses.h"
 #include "runner/system/soak.h"
 #include "runner/tests/origin.h"
 #include "store/campaign/unexplained.h"
@@ -130,6 +131,22 @@ Result<soak::Report> RunSoaks(const config::Config& config, SoakOptions options,
   return WithSoaks<soak::Report>(config, options, campaign, sink, [&](const auto& setups, soak::Sites& sites) {
     return soak::RunSession(config, setups, options.session, sites, campaign, sink, stop);
   });
+}
+
+Result<soak::Report> DiagnoseSoaks(const config::Config& config, SoakOptions options, store::Campaign& campaign,
+                                   runner::ProgressSink& sink, const std::atomic<int>& stop) {
+  const auto diagnose = [&](const auto& setups, soak::Sites& sites) -> Result<soak::Report> {
+    const auto made = soak::DiagnoseStored(config, setups, options.session.jobs, sites, campaign, sink, stop);
+    if (!made) return std::unexpected(made.error());
+    if (*made == 0 && stop.load() == 0)
+      return Fail(Code::kNothingToTest,
+                  "this build has no confirmed outage to diagnose; `csnake soak` searches for one. Lost writes get no "
+                  "diagnosis");
+    auto report = soak::ReportOf(config, *sites.Now(), setups, campaign);
+    if (report) report->interrupted = stop.load() > 0;
+    return report;
+  };
+  return WithSoaks<soak::Report>(config, options, campaign, sink, diagnose);
 }
 
 Result<std::vector<soak::NextTrial>> PreviewSoaks(const config::Config& config, SoakOptions options,

@@ -46,6 +46,10 @@ model::Result<void> NoteUnexplained(store::Campaign& campaign);
 model::Result<soak::Report> RunSoaks(const config::Config& config, SoakOptions options, store::Campaign& campaign,
                                      runner::ProgressSink& sink, const std::atomic<int>& stop);
 
+// Makes no trial, and diagnoses the stored outages anew. Errors: as RunSoaks(); kNothingToTest  no outage can be diagnosed.
+model::Result<soak::Report> DiagnoseSoaks(const config::Config& config, SoakOptions options, store::Campaign& campaign,
+                                          runner::ProgressSink& sink, const std::atomic<int>& stop);
+
 // The trials that RunSoaks() would begin with. It starts each soak once, and makes no trial. Errors: as RunSoaks().
 model::Result<std::vector<soak::NextTrial>> PreviewSoaks(const config::Config& config, SoakOptions options,
                                                          store::Campaign& campaign, runner::ProgressSink& sink,

@@ -19,6 +19,7 @@
 #include "report/text/trials.h"
 #include "runner/process/run_directories.h"
 #include "runner/tests/repro.h"
+#include "soak/run/hold.h"
 #include "soak/run/real_world.h"
 
 namespace csnake::cli {
@@ -38,10 +39,12 @@ class ReproCommand final : public Command {
     app.add_option("--clock", clock_, "The clock of the soak trial; auto: the one on which the outage was seen")
         ->check(CLI::IsMember({"auto", "simulated", "real"}));
     app.add_flag("--gdb", gdb_, "Start the test of one edge, FP/EDGE, in gdb with its fault armed");
+    app.add_flag("--hold", hold_, "Leave the failed instance running for a debugger, until Ctrl-C")
+        ->excludes("--gdb", "--times");
     app.add_option("--bundle", bundle_,
                    "Run nothing: write a bug report into this new folder, with a script that needs no CSnake")
         ->type_name("DIR")
-        ->excludes("--gdb", "--times", "--clock")
+        ->excludes("--gdb", "--times", "--clock", "--hold")
         ->check([](const std::string& folder) { return folder.empty() ? "name a folder" : ""; });
   }
 
@@ -79,6 +82,8 @@ class ReproCommand final : public Command {
     for (const model::Cluster& cluster : analysis->findings.clusters)
       if (edge < 0 && cluster.confirmation && &analysis->findings.cycles[cluster.cycles.front()] == *cycle)
         return Again(*config, *analysis, analysis->findings.confirmations[*cluster.confirmation]);
+    if (hold_)
+      return Report({model::Code::kInvalidArgument, "--hold takes a finding that a soak has shown, without /EDGE"});
     if (clock_ == "simulated")
       return Report({model::Code::kInvalidArgument,
                      "only a soak trial is repeated in simulated time; the commands of an edge run in real time"});
@@ -106,6 +111,9 @@ class ReproCommand final : public Command {
     soak::Sites sites(config.root, {.targets = {}, .catalogue = analysis.catalogue, .across = {}, .binaries = {}});
     const model::Clock clock =
         soak::ClockToRepeat(config, clock_ == "simulated" ? model::Clock::kSimulated : outage.clock);
+    if (hold_)
+      return Hold(config, sites,
+                  {.setup = outage.setup, .trigger = outage.trigger, .health = outage.health, .clock = clock});
     const auto make =
         soak::TrialMaker(config, sites, clock, Interrupted(), campaign::OrdinaryOf(analysis, outage.setup));
     if (!make) return Report(make.error());
@@ -123,6 +131,16 @@ class ReproCommand final : public Command {
       std::fflush(stdout);
     }
     return kPass;
+  }
+
+  static int Hold(const config::Config& config, soak::Sites& sites, const model::Trial& shown) {
+    const auto held = soak::HoldFailed(config, sites, shown, Interrupted(), [](const soak::HeldInstance& instance) {
+      Print("# The instance is down, and runs until Ctrl-C. Its output and data are in " + instance.directory + "\n");
+      for (const auto& [process, node] : instance.nodes)
+        Print(fmt::format("gdb -p {}  # {}\n", process, report::OneLine(node)));
+      std::fflush(stdout);
+    });
+    return held ? kPass : Report(held.error());
   }
 
   int One(const config::Config& config, const store::Campaign& campaign, const campaign::Analysis& analysis,
@@ -156,7 +174,7 @@ class ReproCommand final : public Command {
 
   std::string finding_, clock_, bundle_;
   int times_ = 1;
-  bool gdb_ = false;
+  bool gdb_ = false, hold_ = false;
 };
 
 }  // namespace

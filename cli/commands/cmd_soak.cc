@@ -76,6 +76,12 @@ class SoakCommand final : public Command {
     for (const char* other :
          {"--soak", "--fault", "--event", "--untriggered", "--as-configured", "--judge-again", "--shard"})
       in_tests->excludes(other);
+    auto* const diagnose =
+        app.add_flag("--diagnose", diagnose_,
+                     "Make no trial: diagnose the stored outages anew, for example after debug files were installed");
+    for (const char* other :
+         {"FP", "--budget", "--fault", "--event", "--untriggered", "--judge-again", "--in-tests", "--fresh", "--shard"})
+      diagnose->excludes(other);
   }
 
   int Run(const Globals& globals) override {
@@ -96,7 +102,8 @@ class SoakCommand final : public Command {
     if (!cluster) return Report(cluster.error());
     options_.cluster = cluster->get();
     if (in_tests_) return HoldTests(globals, *config, **campaign, progress);
-    const auto report = campaign::RunSoaks(*config, options_, **campaign, progress, Interrupted());
+    const auto report = (diagnose_ ? campaign::DiagnoseSoaks : campaign::RunSoaks)(*config, options_, **campaign,
+                                                                                   progress, Interrupted());
     cluster->reset();
     if (!report) return Report(report.error());
     const auto catalogue = (*campaign)->ReadCatalogue();
@@ -201,7 +208,7 @@ class SoakCommand final : public Command {
   ExecutorFlags executor_;
   std::string finding_, budget_, shard_, jobs_, clock_;
   std::vector<std::string> faults_, events_;
-  bool judge_again_ = false, in_tests_ = false;
+  bool judge_again_ = false, in_tests_ = false, diagnose_ = false;
 };
 
 }  // namespace

@@ -57,13 +57,13 @@ Result<std::shared_ptr<const model::Catalogue>> Sites::With(const std::vector<st
 }
 
 World RealWorld(const config::Config& config, Sites& sites, runner::RunDirectories& directories,
-                const std::atomic<int>& stop) {
+                const std::atomic<int>& stop, bool is_traced) {
   return {.start =
-              [&](const config::Soak& soak, const model::SoakSetup& setup, model::Clock clock,
-                  const runner::Relaying& relaying) {
+              [&, is_traced](const config::Soak& soak, const model::SoakSetup& setup, model::Clock clock,
+                             const runner::Relaying& relaying) {
                 if (const auto& held = setup.held)
                   return runner::StartHeldTest(config, *held, directories, stop, clock);
-                return runner::StartSoak(config, soak, setup, directories, stop, clock, relaying);
+                return runner::StartSoak(config, soak, setup, directories, stop, clock, relaying, is_traced);
               },
           .sites = [&](const std::vector<std::string>& modules) { return sites.With(modules); },
           .processors = AffinityCount(),

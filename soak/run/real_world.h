@@ -44,7 +44,7 @@ class Sites {
 
 // All arguments must outlive the world.
 World RealWorld(const config::Config& config, Sites& sites, runner::RunDirectories& directories,
-                const std::atomic<int>& stop);
+                const std::atomic<int>& stop, bool is_traced = false);
 
 // The clock on which an outage is tried again that was seen on `seen`.
 inline model::Clock ClockToRepeat(const config::Config& config, model::Clock seen) {

@@ -29,6 +29,8 @@ class Recorder final : public Executor {
   // It keeps the system for the next trial.
   model::Result<Survey> TakeSurvey(const model::SoakSetup& setup, model::Clock clock) override;
   model::Result<model::TrialRecord> Record(const model::TrialPlan& plan) override;
+  // Hands over a fresh instance that is ready for the plan's trigger. Errors: as TakeSurvey().
+  model::Result<std::unique_ptr<Started>> Open(const model::TrialPlan& plan);
   Usage TakeUsage() override { return std::exchange(usage_, {}); }
   const std::string& unfinished() const override { return unfinished_; }
   const model::SoakSetup* running() const override { return started_ ? &started_->setup : nullptr; }

@@ -1,0 +1,31 @@
+// soak/diagnose/cases.h — which outages get a diagnosis, and which finding a stored diagnosis belongs to. Pure.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <vector>
+
+#include "model/trials/diagnosis.h"
+#include "soak/findings/conclusions.h"
+#include "soak/findings/grouping.h"
+
+namespace csnake::soak {
+
+// An outage to be made again. It has copies of its trials, because the search goes on meanwhile.
+struct Case {
+  model::Trial shown = {};               // A fresh instance that had the outage.
+  std::vector<model::Trial> alike = {};  // All with its setup and trigger, and without an ablation.
+  std::vector<model::Trial> controls = {};
+  int64_t survived_ns =
+      0;  // The longest shorter trigger from which the instance recovered each time; 0: none is known.
+  bool is_variant = false;  // The search takes it for the same as another outage.
+};
+
+// The confirmed outages and permanent failures whose ablations are made, and that have no complete one of `diagnoses`.
+// Those that lead a finding come first.
+std::vector<Case> UndiagnosedIn(const Table& table, std::span<const Distinct> outages,
+                                std::span<const model::Diagnosis> diagnoses);
+
+void AttachDiagnoses(std::span<const model::Diagnosis> diagnoses, Conclusions& conclusions);
+
+}  // namespace csnake::soak

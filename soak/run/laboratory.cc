@@ -1,0 +1,70 @@
+#include "soak/run/laboratory.h"
+
+#include <algorithm>
+
+#include "config/soaks/find_soak.h"
+#include "soak/judge/window.h"
+
+namespace csnake::soak {
+
+using model::Result;
+
+Laboratory::Laboratory(const config::Config& config, const World& world, const std::atomic<int>& stop,
+                       const Case& outage)
+    : config_(config),
+      world_(world),
+      stop_(stop),
+      outage_(outage),
+      soak_(*config::FindSoak(config, outage.shown.setup)) {
+  healthy_.Learn(outage.shown.setup, TrialsOf(outage.controls, outage.shown.setup));
+}
+
+Result<std::unique_ptr<Instance>> Laboratory::Open(const model::Trigger& trigger) {
+  const model::Trial& shown = outage_.shown;
+  return Instance::Open(config_, world_, healthy_, stop_,
+                        {.setup = shown.setup,
+                         .trigger = trigger,
+                         .role = model::TrialRole::kConfirm,
+                         .clock = shown.clock,
+                         .control_of = shown.trigger.event});
+}
+
+Result<std::unique_ptr<Instance>> Laboratory::OpenFailed(int64_t down_ns) {
+  constexpr int kInstances = 6;  // They miss an outage that strikes one in three less than once in ten times.
+  for (int attempt = 0; attempt < kInstances; ++attempt) {
+    auto instance = Open(outage_.shown.trigger);
+    if (!instance) return instance;
+    const auto is_down = StaysDown(**instance, down_ns);
+    if (!is_down) return std::unexpected(is_down.error());
+    if (*is_down) return instance;
+  }
+  return nullptr;
+}
+
+Result<bool> Laboratory::StaysDown(Instance& instance, int64_t length_ns) const {
+  const int64_t calm_ns = std::min(FullWindow(outage_.shown.setup).calm_ns, length_ns);
+  return instance.Judge({calm_ns, length_ns, length_ns, true}).transform([&](const model::Trial& one) {
+    return !IsBack(one);
+  });
+}
+
+// Work that keeps failing at full health is an outage only where it is this one.
+bool Laboratory::IsBack(const model::Trial& verdict) const {
+  return verdict.outcome == model::Outcome::kRecovered ||
+         (verdict.outcome == model::Outcome::kSuspected &&
+          (HasLostHealth(outage_.shown) || outage_.shown.outcome == model::Outcome::kDown));
+}
+
+model::Window Laboratory::FullWindow(const model::SoakSetup& setup) const {
+  const model::Trial& shown = outage_.shown;
+  return WindowOf(
+      {.setup = setup, .trigger = shown.trigger, .role = model::TrialRole::kLongWatch, .clock = shown.clock},
+      shown.trigger.length_ns, AllowanceOf(soak_, shown.trigger));
+}
+
+int64_t Laboratory::RoundNs(int64_t period_ns) const {
+  return std::max(
+      {FullWindow(outage_.shown.setup).calm_ns, outage_.shown.setup.condition.recovery_ns, 5 * period_ns / 4});
+}
+
+}  // namespace csnake::soak
