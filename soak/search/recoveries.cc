@@ -137,30 +137,21 @@ void WantMoreData(const Searched& soak, const Trial& slowest, Priority priority,
 // length comes last, or at once after a crash, which is no finding under stress.
 void WantFurther(const Searched& soak, const Recovery& one, int64_t first_ns, Priority priority,
                  std::vector<Wanted>& wanted) {
-  const auto made_or_wanted = [&](int64_t length_ns, Priority own) {
-    const Trial* made = MadeOf(soak, one.Plan(soak.table, length_ns));
-    if (made == nullptr) wanted.push_back(soak.Explore(one.Plan(soak.table, length_ns), own));
-    return made;
+  const auto want = [&](int64_t length_ns, Priority own) {
+    const model::TrialPlan plan = one.Plan(soak.table, length_ns);
+    if (MadeOf(soak, plan) == nullptr) wanted.push_back(soak.Explore(plan, own));
   };
   const Trial* const first = MadeOf(soak, one.Plan(soak.table, first_ns));
   if (first == nullptr) return;
   const Priority later = priority <= Priority::kNext ? Priority::kLikely : Priority::kRest;
-  const auto took_longer = [&](const Trial* made) {
-    return made != nullptr && made->outcome == model::Outcome::kRecovered &&
-           made->recovery_ns > 2 * (one.trial->recovery_ns + kQuietNs);
-  };
-  const int64_t most_ns = soak.clock() == model::Clock::kReal ? 0 : kLongestAbsenceNs;
-  const Trial* made = first;
-  if (first->outcome == model::Outcome::kRecovered)
-    made = made_or_wanted(kRounds * first_ns, took_longer(first) ? later : Priority::kRest);
-  for (int64_t length_ns = kRounds * kRounds * first_ns; took_longer(made) && length_ns <= most_ns;
-       length_ns *= kRounds)
-    made = made_or_wanted(length_ns, Priority::kRest);
-  if (took_longer(first) && one.Lasting(kRounds * first_ns).recovery_ns < 2 * first_ns)
+  const bool has_recovered = first->outcome == model::Outcome::kRecovered;
+  const bool took_longer = has_recovered && first->recovery_ns > 2 * (one.trial->recovery_ns + kQuietNs);
+  if (has_recovered) want(kRounds * first_ns, took_longer ? later : Priority::kRest);
+  if (took_longer && one.Lasting(kRounds * first_ns).recovery_ns < 2 * first_ns)
     WantMoreData(soak, *first, later, wanted);
   WantSecondStrike(soak, *first, later, wanted);
   if (kBriefRecoveryNs < first_ns)
-    made_or_wanted(kBriefRecoveryNs, first->outcome == model::Outcome::kDown ? priority : Priority::kRest);
+    want(kBriefRecoveryNs, first->outcome == model::Outcome::kDown ? priority : Priority::kRest);
 }
 
 }  // namespace

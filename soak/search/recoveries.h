@@ -2,7 +2,7 @@
 //
 //   what each recovery of the soak as configured moves through a disk, link or processor
 //     => the same trigger, with that device so slow that the recovery outlasts the timeouts and the steady load still fits
-//     => while the recovery merely takes longer: a still slower device, and a second strike during the recovery
+//     => if the recovery merely takes longer: a still slower device, and a second strike during the recovery
 //
 // It needs no capacity: follow/ takes the stress away again where the system stays down. Pure.
 #pragma once

@@ -102,8 +102,7 @@ TEST_F(Recoveries, OneThatMerelyTookLongerIsSlowedFurtherAndStruckTwice) {
     table_.Add(&trials_.emplace_back(
         Trial{.setup = plan.setup, .trigger = plan.trigger, .outcome = Outcome::kRecovered, .recovery_ns = length_ns}));
   }
-  const decltype(made) expected = {
-      {"restart b", 96}, {"restart b", 288}, {"double restart b", 96}, {"restart b", 864}, {"restart b", 40}};
+  const decltype(made) expected = {{"restart b", 96}, {"restart b", 288}, {"double restart b", 96}, {"restart b", 40}};
   EXPECT_EQ(made, expected);
 }
 
