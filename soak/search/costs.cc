@@ -4,7 +4,6 @@
 
 #include "config/soaks/victims.h"
 #include "model/disturb/stress.h"
-#include "model/runs/process_name.h"
 #include "soak/axes/climb.h"
 #include "soak/follow/amplifiers.h"
 #include "soak/judge/device_knee.h"
@@ -159,9 +158,6 @@ class CostExplorer {
     std::vector<Scenario> cases;
     for (const int64_t length_ns : std::set{kStallNs.front(), beyond_ns, 2 * beyond_ns})
       if (length_ns <= PatientNs(soak_.clock())) cases.push_back({{}, WithLength(stall, length_ns)});
-    // Where several processes run the loop, the healthy ones may take over the work of a slow one, or give it more.
-    if (!stall.program.empty())
-      cases.push_back({{.slowed_in = model::ShortNameOf(stall.program, stall.instance)}, cases.front().trigger});
     const std::optional<double> feedback = FeedbackOf(loop, reached.roles);
     double gain = feedback.value_or(0);
     if (const auto feeder = feeders_.find(loop); feeder != feeders_.end() && feeder->second.is_required) {

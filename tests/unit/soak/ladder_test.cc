@@ -3,7 +3,6 @@
 
 #include <deque>
 
-#include "model/runs/process_name.h"
 #include "simulated_system.h"
 #include "soak/judge/levels.h"
 #include "soak/search/costs.h"
@@ -40,7 +39,6 @@ class Ladder : public testing::Test {
     trial.recovery_ns = 4 * plan.trigger.length_ns;
     if (overloaded) trial.borne.emplace();
     table_.Add(&trial);
-    last_ = plan.setup.condition;
     return plan.setup.condition.cost_ns / 1000;
   }
 
@@ -52,7 +50,6 @@ class Ladder : public testing::Test {
 
   Subject subject_{
       .setup = {}, .survey = {.reached = {{.trigger = {.fault = kServe}, .roles = {0}}}}, .conditions = kConditions};
-  model::Condition last_;
 
  private:
   std::deque<Trial> trials_ = {{.setup = {}, .trigger = {.fault = kServe}, .role = TrialRole::kCapacity}};
@@ -99,16 +96,6 @@ TEST_F(Ladder, ItClimbsAfterAFailureInGoodHealthWhileTheLoopKeepsUp) {
   Collapse(1, {100, 100, true});
   EXPECT_EQ(Next(model::Outcome::kRecovered), 8'000) << "a longer stall";
   EXPECT_EQ(Next(model::Outcome::kRecovered), 10'000);
-}
-
-TEST_F(Ladder, ALoopThatSeveralProcessesRunGetsItsCostInOneOfThemAfterAll) {
-  subject_.survey.reached.front() = {
-      .trigger = {.fault = kServe, .program = "build/server", .instance = 2}, .count = 1000, .roles = {0}};
-  EXPECT_EQ(Next(model::Outcome::kRecovered), 8'000);
-  EXPECT_EQ(last_.slowed_in, "");
-  int64_t cost_us = 0;
-  for (int rung = 0; rung < 2 * kRungs && last_.slowed_in.empty(); ++rung) cost_us = Next(model::Outcome::kRecovered);
-  EXPECT_EQ(std::pair(last_.slowed_in, cost_us), std::pair(model::ShortNameOf("build/server", 2), int64_t{8'000}));
 }
 
 // The next trial of a loop that runs less than once a second, after `trial`.
