@@ -93,7 +93,7 @@ std::vector<Distinct> Outages::All(const model::Catalogue& catalogue, const Tabl
     const auto [followed, is_new] = rows_.try_emplace(&key);
     for (const bool has_crashed : {false, true})
       if (Trials seen = is_new ? SeenIn(table, row, has_crashed) : Trials(); !seen.empty())
-        followed->second.push_back(Follow(catalogue, table, std::move(seen), leads_, fastest));
+        followed->second.push_back(Follow(catalogue, table, std::move(seen), fastest));
     // What the stress itself explains is left out.
     for (const Outage& outage : followed->second)
       if (key.first.IsNone() || outage.is_begun || outage.state != State::kRefuted) outages.push_back(&outage);

@@ -14,8 +14,6 @@ namespace csnake::soak {
 
 class Outages {
  public:
-  // `stitched`: the faults of stitched cycles.
-  explicit Outages(std::vector<model::Fault> stitched = {}) : leads_{std::move(stitched)} {}
   void Add(const model::Trial& trial);  // For each trial that the table gets after the first call of All().
   void Forget() { rows_.clear(); }      // What was concluded with another catalogue or clock.
 
@@ -23,7 +21,6 @@ class Outages {
   std::vector<Distinct> All(const model::Catalogue& catalogue, const Table& table, model::Clock fastest);
 
  private:
-  Leads leads_;
   std::map<const Table::Key*, std::vector<Outage>> rows_;
 };
 

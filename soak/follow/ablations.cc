@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "soak/evidence/vote.h"
-#include "soak/follow/calls.h"
 #include "soak/follow/suspects.h"
 #include "soak/invariant.h"
 
@@ -35,9 +34,7 @@ struct Tried : Suspect {
 class Searching {
  public:
   Searching(const model::Catalogue& catalogue, const Series& series, const Trials& trials, model::Clock clock)
-      : catalogue_(catalogue),
-        calls_(catalogue, series.stayed.front()->rates),
-        plan_{series.stayed.front()->setup, series.stayed.front()->trigger, model::TrialRole::kKnockOut, {}, 0, clock},
+      : plan_{series.stayed.front()->setup, series.stayed.front()->trigger, model::TrialRole::kKnockOut, {}, 0, clock},
         needed_(plan_.setup.condition.IsNone() ? kFresh : kFewFresh),
         trials_(trials),
         has_untouchable_(HasUntouchable(catalogue, series)),
@@ -52,24 +49,20 @@ class Searching {
     for (Tried& suspect : suspects_) suspect.state = StandingOf(suspect);
   }
 
-  Search Run(const Leads& leads) {
+  Search Run(std::span<const Fault> amplifiers) {
     Search search{.trials = made_};
     for (const Tried& suspect : suspects_)
       if (suspect.state == Standing::kNecessary)
         search.prevented_by.push_back(
             {suspect.fault, suspect.stayed, suspect.stayed + suspect.prevented, suspect.rank != Rank::kEnded});
     // Amplifiers are ablated first and in their order. A line that is found later must not change the finding's id.
-    std::ranges::stable_sort(search.prevented_by, {}, [&](const model::Prevention& line) {
-      return std::ranges::find(leads.amplifiers, line.fault);
-    });
+    std::ranges::stable_sort(search.prevented_by, {},
+                             [&](const model::Prevention& line) { return std::ranges::find(amplifiers, line.fault); });
     search.nothing_sustains = !has_untouchable_ && std::ranges::all_of(suspects_, [](const Tried& suspect) {
       return suspect.rank == Rank::kEnded || suspect.state == Standing::kCleared ||
              (suspect.rank == Rank::kOther && suspect.state == Standing::kSilent);
     });
-    std::ranges::stable_sort(suspects_, {}, [&](const Tried& suspect) {
-      return std::pair(suspect.rank, std::ranges::count(leads.stitched, suspect.fault) == 0);
-    });
-    AskAmplifiersAndRepeats(leads, search);
+    AskAmplifiersAndRepeats(amplifiers, search);
     KeepJointLines(search);
     for (const Rank rank : {Rank::kTimeOut, Rank::kLimit, Rank::kInNewCode, Rank::kError, Rank::kOther, Rank::kEnded}) {
       // What has ended matters only to tell damage from an outage without an explanation.
@@ -84,7 +77,6 @@ class Searching {
       if (search.missing.empty()) AskUntried(rank, search);
       if (!search.missing.empty()) break;
     }
-    if (search.missing.empty() && !search.prevented_by.empty()) AskOthers(leads, search);
     return search;
   }
 
@@ -232,34 +224,13 @@ class Searching {
       lines.insert(lines.end(), joint.prevented_by.begin(), joint.prevented_by.end());
   }
 
-  void AskAmplifiersAndRepeats(const Leads& leads, Search& search) const {
+  void AskAmplifiersAndRepeats(std::span<const Fault> amplifiers, Search& search) const {
     for (const model::Prevention& line : search.prevented_by)
       if (LacksRepeats(results_.at({line.fault}))) Ask({line.fault}, 1, search);
-    for (const Fault& amplifier : leads.amplifiers)
+    for (const Fault& amplifier : amplifiers)
       if (const auto one = std::ranges::find(suspects_, amplifier, &Tried::fault);
           search.prevented_by.empty() && one != suspects_.end() && one->state < Standing::kNecessary)
         Ask({amplifier}, 1, search);
-  }
-
-  // Whether it is a limit on the way to `line`, such as the attempts of a caller that retries.
-  bool LimitsCallsOf(const Tried& one, const Fault& line) const {
-    return one.rank == Rank::kLimit &&
-           calls_.PathsFrom(one.site->function).contains(catalogue_.Find(line.site)->function);
-  }
-
-  // One time-out of a loop sets off the next, and the first that was tried need not be the best place for a repair.
-  // Under a cost, one that gives the slowed loop no work is mostly an effect of the outage.
-  void AskOthers(const Leads& leads, Search& search) const {
-    Search soon, late;
-    for (size_t place = 0; const Tried& one : suspects_) {
-      const bool reacts = LimitsCallsOf(one, search.prevented_by.front().fault);
-      if (place++ >= kGroup && !reacts) continue;
-      const bool is_likely = reacts || !plan_.setup.condition.slowed || one.state == Standing::kPromising ||
-                             std::ranges::count(leads.amplifiers, one.fault) > 0;
-      if (one.rank <= Rank::kLimit && one.state <= Standing::kPromising) Ask({one.fault}, 1, is_likely ? soon : late);
-    }
-    search.others = std::move(soon.missing);
-    search.again = std::move(late.missing);
   }
 
   void Ask(std::vector<Fault> group, int number, Search& search) const {
@@ -309,8 +280,6 @@ class Searching {
     }
   }
 
-  const model::Catalogue& catalogue_;
-  Calls calls_;  // In the outage.
   model::TrialPlan plan_;
   int needed_;  // Times that a suspect has to prevent the outage.
   const Trials& trials_;
@@ -326,10 +295,10 @@ class Searching {
 
 }  // namespace
 
-Search Ablate(const model::Catalogue& catalogue, const Series& series, const Trials& trials, const Leads& leads,
-              model::Clock clock) {
+Search Ablate(const model::Catalogue& catalogue, const Series& series, const Trials& trials,
+              std::span<const Fault> amplifiers, model::Clock clock) {
   Invariant(!series.stayed.empty(), "only an outage with repeats is ablated");
-  return Searching(catalogue, series, trials, clock).Run(leads);
+  return Searching(catalogue, series, trials, clock).Run(amplifiers);
 }
 
 }  // namespace csnake::soak

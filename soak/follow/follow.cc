@@ -62,13 +62,12 @@ bool Outlasts(const Trial& trial, int64_t backlog_ns) { return 3 * backlog_ns <=
 
 class FollowUp {
  public:
-  FollowUp(const model::Catalogue& catalogue, const Table& table, Trials seen, Leads leads, Clock fastest)
+  FollowUp(const model::Catalogue& catalogue, const Table& table, Trials seen, Clock fastest)
       : catalogue_(catalogue),
         table_(table),
         first_(*seen.front()),
         row_(table.Row(first_.setup.condition, first_.trigger)),
         trials_(table.WithControls(first_.setup.condition, first_.trigger)),
-        leads_(std::move(leads)),
         fastest_(fastest),
         outage_{.condition = first_.setup.condition, .seen = std::move(seen), .trigger = first_.trigger} {}
 
@@ -176,11 +175,11 @@ class FollowUp {
     });
     outage_.clock = !IsAsConfigured() ? stayed().front()->clock : shows_simulated ? Clock::kSimulated : Clock::kReal;
     if (HasSteadyCost()) outage_.amplifiers = AmplifiersOf(catalogue_, table_, stayed());
-    for (const model::Amplifier& one : outage_.amplifiers.found) leads_.amplifiers.push_back(one.fault);
-    if (const auto limit = model::LoweredLimitOf(first_.setup)) leads_.amplifiers.push_back(limit->check);
-    const Search& search = outage_.search = soak::Ablate(catalogue_, outage_.series, trials_, leads_, outage_.clock);
-    if (outage_.clock == Clock::kSimulated) outage_.explaining = search.others;
-    outage_.further.insert(outage_.further.end(), search.again.begin(), search.again.end());
+    std::vector<model::Fault> amplifiers;
+    for (const model::Amplifier& one : outage_.amplifiers.found) amplifiers.push_back(one.fault);
+    if (const auto limit = model::LoweredLimitOf(first_.setup)) amplifiers.push_back(limit->check);
+    const Search& search = outage_.search =
+        soak::Ablate(catalogue_, outage_.series, trials_, amplifiers, outage_.clock);
     // Checks that prevent it only together have each been cleared alone.
     if (!search.nothing_sustains || search.prevented_by.empty() ||
         std::ranges::any_of(search.prevented_by, &model::Prevention::keeps_firing))
@@ -225,12 +224,11 @@ class FollowUp {
   // failover that replaces the damaged node.
   Step RuleOutLatchedError() {
     const std::optional<model::Fault>& fault = outage_.trigger.fault;
-    if (!IsAsConfigured() || !fault || !model::IsError(fault->kind) || outage_.search.trials == 0 || !IsUnexplained() ||
-        !outage_.explaining.empty())
+    if (!IsAsConfigured() || !fault || !model::IsError(fault->kind) || outage_.search.trials == 0 || !IsUnexplained())
       return std::nullopt;
     const Votes::Result stays = ShrinkLength(table_, outage_.scenario()).levels.FailsAt(kShortestNs);
     if (stays == Votes::Result::kOpen)
-      outage_.explaining = {Bisecting({{}, WithLength(outage_.trigger, kShortestNs)}, outage_.clock)};
+      outage_.shortest_error = Bisecting({{}, WithLength(outage_.trigger, kShortestNs)}, outage_.clock);
     if (stays != Votes::Result::kYes) return std::nullopt;
     return Stop{State::kDamage,
                 "the system keeps this error: the shortest trigger is enough, and no ablation prevents the outage"};
@@ -465,16 +463,15 @@ class FollowUp {
   const Trial& first_;
   const Trials& row_;
   Trials trials_;  // The row, and its controls.
-  Leads leads_;
   Clock fastest_;
   Outage outage_;
 };
 
 }  // namespace
 
-Outage Follow(const model::Catalogue& catalogue, const Table& table, Trials seen, const Leads& leads, Clock fastest) {
+Outage Follow(const model::Catalogue& catalogue, const Table& table, Trials seen, Clock fastest) {
   Invariant(!seen.empty(), "an outage has a trial");
-  return FollowUp(catalogue, table, std::move(seen), leads, fastest).Run();
+  return FollowUp(catalogue, table, std::move(seen), fastest).Run();
 }
 
 }  // namespace csnake::soak

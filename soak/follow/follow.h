@@ -40,8 +40,8 @@ struct Outage {
   model::Clock clock = model::Clock::kReal;    // Of its ablations, and of the trials that shrink it.
   std::vector<model::TrialPlan> missing = {};  // For its confirmation, or else for its explanation.
   std::vector<model::TrialPlan> further = {};  // They add evidence, and no verdict waits for them.
-  // They look for further lines, or for an error that the system keeps. No verdict waits for them either.
-  std::vector<model::TrialPlan> explaining = {};
+  // It tells whether the system keeps an injected error. No verdict waits for it either.
+  std::optional<model::TrialPlan> shortest_error = {};
   std::optional<model::TrialPlan> log_watch = {};  // It waits for log lines that repeat only after minutes.
   Amplifiers amplifiers = {};
   bool is_note = false;   // It needs a cost near the capacity. A longer stall or another loop may need less.
@@ -69,7 +69,6 @@ inline bool NeedsInjectedError(const Outage& outage) {
 }
 
 // `seen` is not empty. `fastest`: the clock that the soak has for its sweep; it changes only which trials are asked for.
-Outage Follow(const model::Catalogue& catalogue, const Table& table, Trials seen, const Leads& leads,
-              model::Clock fastest);
+Outage Follow(const model::Catalogue& catalogue, const Table& table, Trials seen, model::Clock fastest);
 
 }  // namespace csnake::soak

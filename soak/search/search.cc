@@ -89,7 +89,6 @@ SoakSearch::SoakSearch(Subject subject, const SweepOptions& options)
     : subject_(std::move(subject)),
       options_(options),
       table_(subject_.setup),
-      outages_(options.first),
       demands_{.events = subject_.events, .shard = options.shard, .longest_timeout_ns = subject_.longest_timeout_ns} {
   table_.allowance = subject_.allowance();
 }
@@ -255,8 +254,7 @@ void SoakSearch::WantFollowUps(const Distinct& one) {
   if (!outage.missing.empty()) return;
   WantShrunk(outage);
   if (outage.log_watch && !options_.required_first) wanted_.push_back({*outage.log_watch, Priority::kNext, true});
-  for (const TrialPlan& plan : outage.explaining)
-    wanted_.push_back({plan, as_configured ? Priority::kNext : Priority::kLikely, !as_configured});
+  if (outage.shortest_error) wanted_.push_back({*outage.shortest_error, Priority::kNext});
 }
 
 void SoakSearch::WantConditions(const Searched& soak, std::span<const Required> required) {

@@ -55,7 +55,7 @@ State Followed(const model::Condition& condition, const model::Trigger& trigger,
   };
   const Trial* first = make({.setup = table.With(condition), .trigger = trigger, .clock = model::Clock::kSimulated});
   for (;;) {
-    const Outage outage = Follow({}, table, {first}, {}, model::Clock::kSimulated);
+    const Outage outage = Follow({}, table, {first}, model::Clock::kSimulated);
     if (outage.missing.empty()) return outage.state;
     EXPECT_EQ(outage.state, State::kUnconfirmed) << "it is no finding meanwhile";
     make(outage.missing.front());

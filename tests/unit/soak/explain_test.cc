@@ -194,33 +194,14 @@ class TwoTimeOuts : public Explained {
     trials_.push_back(std::move(forced));
   }
 
-  Search SearchWith(std::vector<model::Fault> amplifiers) const {
+  Search SearchWith(const std::vector<model::Fault>& amplifiers) const {
     const Table table(Simulation::Setup(), trials_);
     Outages outages;
     const Outage& outage = *outages.All(catalogue_, table, model::Clock::kReal).at(0).outage;
-    return Ablate(catalogue_, outage.series, table.WithControls(outage.condition, outage.trigger),
-                  {.amplifiers = std::move(amplifiers)}, model::Clock::kReal);
+    return Ablate(catalogue_, outage.series, table.WithControls(outage.condition, outage.trigger), amplifiers,
+                  model::Clock::kReal);
   }
 };
-
-TEST_F(TwoTimeOuts, TheSecondIsKnockedOutSoonOnlyIfItBringsWork) {
-  const auto asks_inner = testing::ElementsAre(testing::Field(&model::TrialPlan::knocked_out, std::vector{kInner}));
-  EXPECT_THAT(SearchWith({}).others, IsEmpty());
-  EXPECT_THAT(SearchWith({}).again, asks_inner);
-  EXPECT_THAT(SearchWith({kInner}).others, asks_inner);
-}
-
-TEST_F(TwoTimeOuts, ALimitIsKnockedOutSoonIfItsFunctionCallsTheLine) {
-  model::Site& limit = catalogue_.sites.at(kInner.site);
-  limit.role.checks = model::Checks::kLimit;
-  limit.function = {77};
-  EXPECT_THAT(SearchWith({}).others, IsEmpty());
-  for (Trial& trial : trials_)
-    for (model::Rate& rate : trial.rates)
-      if (rate.fault.site == kTimeout) rate.callers = {{78}, limit.function};
-  EXPECT_THAT(SearchWith({}).others,
-              testing::ElementsAre(testing::Field(&model::TrialPlan::knocked_out, std::vector{kInner})));
-}
 
 TEST_F(TwoTimeOuts, TheFindingKeepsItsIdWhenTheSecondBecomesALine) {
   catalogue_.sites.at(kTimeout).role.checks = model::Checks::kWait;  // The second is then the first suspect.

@@ -94,7 +94,7 @@ TEST(LatchedError, ARecoveryFromALongerErrorDoesNotHideIt) {
   Outages outages;
   const Outage& open = *outages.All(SimulatedCatalogue(), table, model::Clock::kSimulated).at(0).outage;
   EXPECT_EQ(open.state, State::kConfirmed);
-  EXPECT_EQ(open.explaining.at(0).trigger.length_ns, kShortestNs);
+  EXPECT_EQ(open.shortest_error.value_or(model::TrialPlan()).trigger.length_ns, kShortestNs);
 }
 
 TEST(LatchedError, AnOutageWithATippingPointOrAfterAStallStaysConfirmed) {

@@ -421,7 +421,7 @@ TEST(KnockOuts, APredicateOfNoKnownCategoryExplainsWasteInGoodHealthIfItsAnswerI
   }
 }
 
-TEST(KnockOuts, EachTimeOutOfALoopIsNamedAndTheFirstLeadsWhicheverWasTriedFirst) {
+TEST(KnockOuts, TheFirstTimeOutThatPreventsItEndsTheSearch) {
   model::Catalogue catalogue;
   std::vector<Fault> late;
   for (uint64_t site = 100; site < 106; ++site) {
@@ -430,22 +430,17 @@ TEST(KnockOuts, EachTimeOutOfALoopIsNamedAndTheFirstLeadsWhicheverWasTriedFirst)
     catalogue.sites[{site}].role.checks = model::Checks::kWait;
   }
   const Trial stayed = TrialOf({{}, {.event = "restart"}}, Outcome::kStayed, late);
-  for (const Fault& hint : late) {
-    std::deque<Trial> made;
-    Trials trials;
-    const auto search = [&] {
-      return Ablate(catalogue, {.stayed = {&stayed}}, trials, {.stitched = {hint}}, model::Clock::kReal);
-    };
-    for (Search now = search(); !now.missing.empty() || !now.others.empty(); now = search()) {
-      const TrialPlan& plan = (now.missing.empty() ? now.others : now.missing).front();
-      const bool cures =
-          std::ranges::count(plan.knocked_out, late[1]) + std::ranges::count(plan.knocked_out, late[5]) > 0;
-      trials.push_back(&made.emplace_back(TrialOf(plan, cures ? Outcome::kRecovered : Outcome::kStayed, late)));
-    }
-    EXPECT_THAT(search().prevented_by,
-                ElementsAre(model::Prevention{late[1], 0, 3, true}, model::Prevention{late[5], 0, 3, true}));
-    EXPECT_EQ(search().trials, 10);
+  std::deque<Trial> made;
+  Trials trials;
+  const auto search = [&] { return Ablate(catalogue, {.stayed = {&stayed}}, trials, {}, model::Clock::kReal); };
+  for (Search now = search(); !now.missing.empty(); now = search()) {
+    const TrialPlan& plan = now.missing.front();
+    const bool cures =
+        std::ranges::count(plan.knocked_out, late[1]) + std::ranges::count(plan.knocked_out, late[5]) > 0;
+    trials.push_back(&made.emplace_back(TrialOf(plan, cures ? Outcome::kRecovered : Outcome::kStayed, late)));
   }
+  EXPECT_THAT(search().prevented_by, ElementsAre(model::Prevention{late[1], 0, 3, true}));
+  EXPECT_EQ(search().trials, 4);
 }
 
 TEST(KnockOuts, HalvingFindsTheNecessarySuspectWhereverItStands) {
