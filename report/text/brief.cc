@@ -114,9 +114,10 @@ std::string ShapeSentences(const model::Diagnosis& diagnosis) {
     case model::Shape::kRepeats:
       return Sentences({RoundSentence(diagnosis), FailingStepSentence(diagnosis, "It fails when")});
     case model::Shape::kWaits:
-      return Sentences({fmt::format("{} keeps waiting{} (observed).", node,
-                                    diagnosis.waits_for.empty() ? "" : " for " + NodePhrase(diagnosis.waits_for)),
-                        FailingStepSentence(diagnosis, "As its last step,"), missing});
+      return Sentences(
+          {fmt::format("{} keeps waiting{} (observed).", node,
+                       diagnosis.waits_for.empty() ? "" : ", and gets nothing from " + NodePhrase(diagnosis.waits_for)),
+           FailingStepSentence(diagnosis, "As its last step,"), missing});
     case model::Shape::kOverloaded:
       return Sentences({node + " is overloaded (observed).",
                         diagnosis.queue ? Capital(QueuePhrase(*diagnosis.queue)) + "." : "",
@@ -130,7 +131,10 @@ std::string ShapeSentences(const model::Diagnosis& diagnosis) {
 
 std::string FirstFunctionSentence(const model::Diagnosis& diagnosis) {
   if (diagnosis.functions.empty() || diagnosis.functions.front().stack.empty()) return "";
-  return "Look first at " + FramePhrase(diagnosis.functions.front().stack.front()) + ".";
+  // The call tells a wait for a lock from a wait for a peer.
+  const model::NamedFunction& first = diagnosis.functions.front();
+  return "Look first at " + FramePhrase(first.stack.front()) +
+         (first.call.empty() ? "." : ", where a thread was sampled inside " + Code(first.call) + ".");
 }
 
 // `by_ablation` is what ablations say about the cause, or empty.

@@ -106,8 +106,6 @@ void AddObservations(const model::Catalogue& catalogue, Diagnosed& diagnosed) {
     const std::string text = Capital(clause) + ".";
     if (!clause.empty()) diagnosed.statements.push_back({text, false, diagnosed.brief.sustains.contains(text)});
   };
-  if (!diagnosis.waits_for.empty())
-    add(NodePhrase(diagnosis.node) + " gets nothing any more from " + NodePhrase(diagnosis.waits_for));
   for (const model::MissingActivity& missing : diagnosis.missing) add(MissingPhrase(missing));
   if (diagnosis.queue) add(QueuePhrase(*diagnosis.queue));
   add(WastePhrase(diagnosis));

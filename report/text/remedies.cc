@@ -28,6 +28,8 @@ std::string HolderOfState(const model::Diagnosis& diagnosis, const model::Remedy
       return one.kind == kind && IsInVain(one) && (one.node == cure.node || one.peer == cure.node);
     });
   };
+  if (cure.kind == RemedyKind::kRestart && diagnosis.shape == model::Shape::kEnded && cure.node == diagnosis.node)
+    return "no file: the process has only ended, and nothing starts it again";
   switch (cure.kind) {
     case RemedyKind::kPauseLoad:
       return "a queue of work that the load keeps full";
@@ -116,8 +118,10 @@ std::string ProofOfLifting(const model::Diagnosis& diagnosis) {
 std::string WhatEndsIt(const model::Diagnosis& diagnosis) {
   const auto& [down, of, watched_ns] = diagnosis.lifted;
   if (down == of) return VerdictOnRemedies(diagnosis);
-  return fmt::format("Once the stress was lifted, {} of {} recovered. {}", of - down,
-                     model::Counted(static_cast<size_t>(of), "instance"), VerdictOnRemedies(diagnosis));
+  return fmt::format("Once the stress was lifted, {} of {} recovered. {}{}", of - down,
+                     model::Counted(static_cast<size_t>(of), "instance"),
+                     diagnosis.remedies.empty() ? "" : "The remedies were tried under the stress. ",
+                     VerdictOnRemedies(diagnosis));
 }
 
 }  // namespace csnake::report

@@ -70,8 +70,8 @@ TEST(Diagnosis, ARoundThatRepeatsIsToldFromItsTriggerToItsCure) {
 
 TEST(Diagnosis, AWaitNamesItsPeerItsLastStepAndWhatIsMissing) {
   EXPECT_THAT(BriefWith(Waiting()).sustains,
-              AllOf(StartsWith("`follower` keeps waiting for `leader` (observed)."),
-                    HasSubstr("last step, `follower` sends 12 B to `leader`."),
+              AllOf(StartsWith("`follower` keeps waiting, and gets nothing from `leader` (observed)."),
+                    HasSubstr("sampled inside `read`."), HasSubstr("last step, `follower` sends 12 B to `leader`."),
                     HasSubstr("`leader` no longer sends data to `follower` (usually 1.2 kB/s; last seen 3.0 s after")));
   EXPECT_THAT(
       TerminalOf(WithDiagnosis(Waiting())),
@@ -142,6 +142,9 @@ TEST(Diagnosis, TheHolderOfTheStateIsOnlyAsNarrowAsTheGentlerRemediesAllow) {
   diagnosis.remedies.at(1).node = "primary";
   EXPECT_THAT(WhatEndsIt(diagnosis), HasSubstr("the files or the memory of `replica`"));
   EXPECT_THAT(ProofOfRemedies(diagnosis), Not(HasSubstr("state")));
+  diagnosis.shape = model::Shape::kEnded;
+  diagnosis.remedies.back() = {.kind = model::RemedyKind::kRestart, .node = "primary", .recovered = 2, .of = 2};
+  EXPECT_THAT(WhatEndsIt(diagnosis), AllOf(HasSubstr("the process has only ended"), Not(HasSubstr("memory"))));
 }
 
 TEST(Diagnosis, AStressThatOnlyStartsTheOutageIsNamedAndIsNoCondition) {
