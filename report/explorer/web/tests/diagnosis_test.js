@@ -51,6 +51,17 @@ test('a finding begins with its sentences, and draws both rounds on the lanes of
   }
 }, diagnosed()));
 
+test('the departure stands beside the healthy step that takes its place, also when shared steps come in another order', () => {
+  const answers = diagnosed(), { diagnosis } = answers[`/api/findings/${confirmed}`].soak;
+  diagnosis.failing.splice(3, 0, ...diagnosis.failing.splice(0, 1));
+  return withPage(async (page) => {
+    await show(page);
+    await page.locator('.rounds.beside').waitFor();
+    const [departure, instead] = await boxes(page.locator('.step', { hasText: /departs here|goes on here/ }));
+    assert.equal(departure.top, instead.top);
+  }, answers);
+});
+
 test('a step opens its log lines, stack and source, by mouse and by keys, and the address keeps it', () => withPage(async (page, server) => {
   await show(page);
   await stepsOf(page, 'failing').nth(5).click();

@@ -17,20 +17,23 @@ export function lanesOf({ failing, healthy }: Diagnosis): string[] {
 }
 
 // In another instance another node may have the role, so a step of the same kind and text is alike too, but less so.
-function likeness(a: Step, b: Step): number {
+// The departure belongs beside the healthy step that `goesOn` in its place.
+function likeness(a: Step, b: Step, goesOn: boolean): number {
+  if (a.departs && goesOn) return 1;
   if (!a.shared || !b.shared || a.kind !== b.kind || a.text !== b.text) return 0;
-  return a.node === b.node && a.peer === b.peer ? 2 : 1;
+  return a.node === b.node && a.peer === b.peer ? 4 : 2;
 }
 
 // The heaviest common subsequence, as pairs of indices.
-function pairsOf(left: Step[], right: Step[]): [number, number][] {
+function pairsOf({ failing: left, healthy: right, healthy_from: goesOn }: Diagnosis): [number, number][] {
+  const gainOf = (i: number, k: number) => likeness(left[i]!, right[k]!, k === goesOn);
   const best = Array.from({ length: left.length + 1 }, () => new Int32Array(right.length + 1));
   for (let i = left.length - 1; i >= 0; --i)
     for (let k = right.length - 1; k >= 0; --k)
-      best[i]![k] = Math.max(best[i + 1]![k]!, best[i]![k + 1]!, best[i + 1]![k + 1]! + likeness(left[i]!, right[k]!));
+      best[i]![k] = Math.max(best[i + 1]![k]!, best[i]![k + 1]!, best[i + 1]![k + 1]! + gainOf(i, k));
   const pairs: [number, number][] = [];
   for (let i = 0, k = 0; i < left.length && k < right.length;) {
-    const gain = likeness(left[i]!, right[k]!);
+    const gain = gainOf(i, k);
     if (gain > 0 && best[i]![k] === best[i + 1]![k + 1]! + gain) pairs.push([i++, k++]);
     else if (best[i]![k] === best[i + 1]![k]) ++i;
     else ++k;
@@ -39,7 +42,7 @@ function pairsOf(left: Step[], right: Step[]): [number, number][] {
 }
 
 // The row of each step, from 0. A step that both rounds have stands in one row, so the eye finds where they part.
-export function rowsOf({ failing, healthy }: Diagnosis): { failing: number[]; healthy: number[]; count: number } {
+export function rowsOf(diagnosis: Diagnosis): { failing: number[]; healthy: number[]; count: number } {
   const rows = { failing: [] as number[], healthy: [] as number[], count: 0 };
   const fillUpTo = (left: number, right: number) => {
     for (; rows.failing.length < left || rows.healthy.length < right; ++rows.count) {
@@ -47,11 +50,11 @@ export function rowsOf({ failing, healthy }: Diagnosis): { failing: number[]; he
       if (rows.healthy.length < right) rows.healthy.push(rows.count);
     }
   };
-  for (const [left, right] of pairsOf(failing, healthy)) {
+  for (const [left, right] of pairsOf(diagnosis)) {
     fillUpTo(left, right);
     fillUpTo(left + 1, right + 1);
   }
-  fillUpTo(failing.length, healthy.length);
+  fillUpTo(diagnosis.failing.length, diagnosis.healthy.length);
   return rows;
 }
 
@@ -83,6 +86,7 @@ export function labelOf({ kind, text, age_s: age, sent, received }: Step): Phras
 }
 
 export function timeOf({ at_s: at }: Step): string {
-  if (Math.abs(at) < 0.001) return at === 0 ? '0 s' : '<1 ms';
-  return `${at < 0 ? '−' : '+'}${span(1000 * Math.abs(at))}`;
+  const sign = at < 0 ? '−' : '+';
+  if (Math.abs(at) < 0.001) return at === 0 ? '0 s' : `${sign}${(1000 * Math.abs(at)).toFixed(1)} ms`;
+  return `${sign}${span(1000 * Math.abs(at))}`;
 }

@@ -22,7 +22,7 @@
     {#if failure.diagnosis}<Diagnosis diagnosis={failure.diagnosis} sources={failure.frame_sources} />{/if}
     <section>
       <h2>In the soak trials</h2>
-      <p><Phrase phrase={marked(failure.words)} /></p>
+      {#if !failure.brief?.happened.includes(failure.words)}<p><Phrase phrase={marked(failure.words)} /></p>{/if}
       <p><a href={href('runs', { of: 'soaks', q: `"does not come back" ${failure.soak}` })}>The trials that failed permanently, with their output</a></p>
     </section>
   </article>
