@@ -15,7 +15,7 @@
   {#if steps.some(strokeOf)}<li><Glyph kind="send" />the node that acts</li>{/if}
   {#each marks.filter(([kind]) => steps.some((step) => step.kind === kind)) as [kind, words] (kind)}<li><Glyph {kind} />{words}</li>{/each}
   {#if steps.some((step) => strokeOf(step) && !step.peer)}<li>? the other end is not known</li>{/if}
-  {#if steps.some((step) => step.shared)}<li>Dimmed steps are in both rounds.</li>{/if}
+  {#if steps.some((step) => step.shared)}<li>Dimmed steps also occur in a healthy instance.</li>{/if}
 </ul>
 
 <style>

@@ -24,7 +24,7 @@
   const runsLeft = $derived(stroke ? other < own : own > 50);
   const room = $derived(runsLeft ? own : 100 - own);
   // For a reader who hears the page, and so gets neither the lanes nor the dimming.
-  const spoken = $derived(`${step.kind} of ${step.node}${step.peer && `, with ${step.peer}`}${step.shared ? ', in both rounds' : ''}`);
+  const spoken = $derived(`${step.kind} of ${step.node}${step.peer && `, with ${step.peer}`}${step.shared ? ', also in a healthy instance' : ''}`);
 </script>
 
 <button class={['step', { shared: step.shared && !step.fails, departs: step.departs, fails: step.fails }]} aria-expanded={isOpen} onclick={toggle}>
