@@ -35,25 +35,28 @@ async function withCampaign(name, body) {
 }
 
 // Each page with a selector that matches only once the page has drawn its data.
-function pagesOf(answers) {
+function pagesOf(answers, hasOutage) {
   const { findings } = answers['/api/findings'], { trials } = answers['/api/trials'];
   const loop = 'figure[aria-label="The sustaining loop"]';
   const sites = new Set(answers['/api/map'].loops.flatMap((one) => one.loop.nodes.flatMap((node) => node.site ?? [])));
-  assert.ok(trials.length > 0 && findings.some((row) => row.soak));
+  assert.ok(trials.length > 0);
+  assert.equal(findings.some((row) => row.soak), hasOutage);
   return [
-    ['', 'article table'], ['findings', '.row'], ['map', loop], ['runs?of=soaks', 'a.row'], ['health', 'article'], ['compare', '.drop'],
+    ['', 'article table'], ['findings', hasOutage ? '.row' : ':text("Nothing found so far")'], ['map', hasOutage ? loop : ':text("no outage or cycle")'],
+    ['runs?of=soaks', 'a.row'], ['health', 'article'], ['compare', '.drop'],
     ...findings.map((row) => [`findings/${row.id}?outage=${row.outage ?? 0}`, row.soak ? `article:has(${loop}) .plot canvas` : '.loop svg']),
     ...[...sites].map((site) => [`sites/${site}`, loop]),
     ...trials.map((trial) => [`trials/${trial.id}`, trial.outcome === 'not made' ? 'h2:text("Over time")' : '.plot canvas']),
   ];
 }
 
-for (const name of ['campaign', 'clocks', 'links', 'rebuilt'])
+// The outage of links.tar.gz has too few repeats for the sequential test, so it is no finding.
+for (const [name, hasOutage] of Object.entries({ campaign: true, clocks: true, links: false, rebuilt: true }))
   test(`every page of ${name}.tar.gz is drawn without a script error`, () => withCampaign(name, async (url) => {
     const answers = await ask(url);
     assert.deepEqual(breaches(answers), []);
     const { page, wrong, context } = await open(browser, url);
-    for (const [path, drawn] of pagesOf(answers)) {
+    for (const [path, drawn] of pagesOf(answers, hasOutage)) {
       await visit(page, 'nowhere');  // The page before must not pass for this one.
       await page.getByText('There is no such screen').waitFor();
       await visit(page, path);
