@@ -13,6 +13,7 @@
 #include "model/trials/node.h"
 #include "runner/examine/connections.h"
 #include "runner/health/health_pattern.h"
+#include "runner/intercept/activity/page.h"
 #include "runner/intercept/keeper/preload.h"
 #include "runner/intercept/trace/page.h"
 #include "runner/process/output.h"
@@ -76,9 +77,18 @@ model::Result<std::unique_ptr<Tracer>> Tracer::Make(const std::string& directory
 }
 
 void Tracer::GiveTo(const std::string& node, Command& command) {
-  Preload(library_, command);
-  SetVariable(command.environment, fmt::format(CSNAKE_ENV_TRACE "={}:{}", sources_.size(), file_));
+  // A server whose sandbox forbids the calls of the activity library would not allow these either.
+  if (std::ranges::contains(command.environment, CSNAKE_ENV_ACTIVITY "=")) {
+    NoteUnseen(node, "its `env` empties " CSNAKE_ENV_ACTIVITY);
+  } else {
+    Preload(library_, command);
+    SetVariable(command.environment, fmt::format(CSNAKE_ENV_TRACE "={}:{}", sources_.size(), file_));
+  }
   sources_.push_back({node, command.output});
+}
+
+void Tracer::NoteUnseen(const std::string& node, const std::string& why) {
+  limits_.insert(fmt::format("The calls of {} were not seen, because {}.", node.empty() ? "the soak" : node, why));
 }
 
 // A piece is noted before it is written, so the page has those of all lines that were read before it.

@@ -42,6 +42,7 @@ class Tracer {
   void NoteProcesses(const std::map<pid_t, std::string>& nodes, int64_t now_ns);
   void NoteListener(uint32_t port, const std::string& node) { owners_[port] = node; }
   void NoteLimit(std::string sentence) { limits_.insert(std::move(sentence)); }
+  void NoteUnseen(const std::string& node, const std::string& why);  // `why` is a clause.
   // Whether the addresses are those of native code. Otherwise it notes that as a limit of the node.
   bool IsNative(const std::string& node, std::span<const CodeAddress> addresses);
 

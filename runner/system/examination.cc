@@ -13,6 +13,7 @@
 #include "runner/examine/sockets.h"
 #include "runner/examine/tracer.h"
 #include "runner/intercept/keeper/packets.h"
+#include "runner/intercept/keeper/preload.h"
 #include "runner/process/listeners.h"
 #include "runner/system/soak_load.h"
 #include "runner/system/soak_servers.h"
@@ -33,6 +34,10 @@ int64_t TreeCpuNsOf(pid_t process) {
   int64_t ticks = 0;
   for (int number = 3; number <= 17 && fields >> field; ++number) ticks += number >= 14 ? std::stoll(field) : 0;
   return ticks * (1'000'000'000 / sysconf(_SC_CLK_TCK));
+}
+
+std::string WhyCallsAreUnseen(const std::string& program) {
+  return WhyPastTheLibrary(program).empty() ? WhatItsFileForbids(program) : "it is written in Go";
 }
 
 }  // namespace
@@ -97,6 +102,8 @@ Examination::Links Examination::OpenLinks() {
 
 void Examination::SampleStacks(pid_t process, const std::string& node, model::NodeSample& sample) {
   std::vector<CodeAddress> program = {{ProgramOf(process)}};
+  if (programs_.insert({node, program.front().path}).second)
+    if (const std::string why = WhyCallsAreUnseen(program.front().path); !why.empty()) tracer_.NoteUnseen(node, why);
   if (program.front().path.ends_with("/java")) program.push_back({"libjvm.so"});
   if (!tracer_.IsNative(node, program)) return;
   const auto stacks = runner::SampleStacks(process);
@@ -106,7 +113,7 @@ void Examination::SampleStacks(pid_t process, const std::string& node, model::No
     if (tracer_.IsNative(node, addresses)) sample.threads.push_back(tracer_.symbols().Name(addresses));
 }
 
-model::InstanceSample Examination::Sample(bool with_stacks) {
+model::InstanceSample Examination::Sample() {
   model::InstanceSample sample{.at_ns = commands_.NowNs()};
   for (const auto& [link, sockets] : OpenLinks()) sample.links.insert(link);
   const std::map<pid_t, std::string> nodes = NodesOfProcesses();
@@ -117,7 +124,7 @@ model::InstanceSample Examination::Sample(bool with_stacks) {
   for (const auto& [process, node] : nodes) {
     sample.nodes[node].cpu_ns += TreeCpuNsOf(process);
     sockets[node].merge(SocketsOf(process));
-    if (with_stacks && sampled[node]++ < kSampledProcesses) SampleStacks(process, node, sample.nodes[node]);
+    if (sampled[node]++ < kSampledProcesses) SampleStacks(process, node, sample.nodes[node]);
   }
   for (const auto& [node, own] : sockets) {
     model::NodeSample& one = sample.nodes[node];
@@ -137,7 +144,7 @@ model::Result<void> Examination::Reset(const model::Remedy& remedy) {
     if (!count) return std::unexpected(count.error());
     resets += *count;
   }
-  if (resets == 0) return model::Fail(model::Code::kUnavailable, "no such connection was open");
+  if (resets == 0) return model::Fail(model::Code::kNotFound, "no such connection was open");
   return {};
 }
 

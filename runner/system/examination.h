@@ -29,12 +29,13 @@ class Examination {
 
   void Look();  // Before the output is freed.
   model::Trace Read();
-  // It leaves `signals` empty. Simulated time stands meanwhile. Call it with stacks only after the instance's verdict.
-  model::InstanceSample Sample(bool with_stacks);
+  // It leaves `signals` empty. Simulated time stands meanwhile. Call it only after the instance's verdict.
+  model::InstanceSample Sample();
   std::map<pid_t, std::string> NodesOfProcesses();
   const std::string& directory() const;  // Of the run.
 
-  // Finish() ends a remedy that has a length. Errors: kUnavailable  it cannot be applied; the message is a clause.
+  // Finish() ends a remedy that has a length. The message of an error is a clause.
+  // Errors: kNotFound  no such connection is open now; kUnavailable  the kernel refuses it.
   model::Result<void> Begin(const model::Remedy& remedy);
   void Finish(const model::Remedy& remedy);
 
@@ -53,6 +54,7 @@ class Examination {
   SoakLoad& load_;
   ProcessTree& system_;
   int64_t processes_due_ns_ = 0;
+  std::set<std::pair<std::string, std::string>> programs_;  // That were sampled, with their nodes.
 };
 
 }  // namespace csnake::runner

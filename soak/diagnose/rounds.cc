@@ -29,6 +29,9 @@ bool Closes(const Action& action) {
   return IsEnding(action) || action.kind == StepKind::kClosed || action.kind == StepKind::kError;
 }
 
+// It ends what began before its round.
+bool IsLeftOver(const Step& step) { return !IsTraffic(ActionOf(step)) && step.age_ns > step.at_ns + kMomentNs; }
+
 // Each action stands once, where it first occurs. Traffic has its sum.
 Steps Gather(const Observed& instance, Period period, const std::function<bool(const Occurrence&)>& belongs) {
   Steps steps = {};
@@ -177,10 +180,7 @@ Steps HealthyRoundIn(const Recovery& recovery, const FailingRound& failing, int6
                                                 ? first->subject != 0 && one.subject == first->subject
                                                 : is_telling(one.action);
                                    });
-  // What ends here and began before the round is left over from the outage.
-  std::erase_if(steps, [](const Step& step) {
-    return step.kind == StepKind::kReceive || (!IsTraffic(ActionOf(step)) && step.age_ns > step.at_ns + kMomentNs);
-  });
+  std::erase_if(steps, [](const Step& step) { return step.kind == StepKind::kReceive || IsLeftOver(step); });
   const Action marker = InAnyNode(*failing.marker);
   const bool has_failed =
       std::ranges::any_of(steps, [&](const Step& step) { return InAnyNode(ActionOf(step)) == marker; });
@@ -256,7 +256,8 @@ void AddRounds(const Observed& failed, const Repeats& repeats, const Repeat& mar
     return found == diagnosis.failing.end() ? std::nullopt : std::optional<size_t>(found - diagnosis.failing.begin());
   };
   diagnosis.fails = first([&](const Step& step) { return ActionOf(step) == failing; });
-  if (!diagnosis.healthy.empty()) diagnosis.departs = first([](const Step& step) { return !step.is_shared; });
+  if (!diagnosis.healthy.empty())
+    diagnosis.departs = first([](const Step& step) { return !step.is_shared && !IsLeftOver(step); });
   diagnosis.overlaps = round.overlaps;
   diagnosis.rounds = marker.is_paced ? static_cast<int>(marker.bursts.size()) : marker.count;
   diagnosis.period_ns = marker.is_paced ? marker.period_ns : failed.watch.LengthNs() / marker.count;

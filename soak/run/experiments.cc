@@ -10,6 +10,8 @@ using model::Remedy;
 using model::RemedyKind;
 using model::Result;
 
+constexpr int kPartsOfRound = 8;
+
 // The round that was under way when the help came may be the one that succeeds.
 Helped HelpedSince(Instance& instance, int64_t since_ns) {
   Observed observed = instance.Read();
@@ -32,7 +34,14 @@ Result<void> AwaitWithoutLoad(const Laboratory& laboratory, Instance& instance, 
 
 // Returns whether the instance has recovered.
 Result<bool> Treat(const Laboratory& laboratory, Instance& instance, const model::Diagnosis& observed, Remedy& remedy) {
-  if (const auto begun = instance.examination().Begin(remedy); !begun) {
+  const int64_t round_ns = laboratory.RoundNs(PeriodNsOf(observed));
+  auto begun = instance.examination().Begin(remedy);
+  // A connection may be open for only a part of each round.
+  for (int parts = 0; parts < kPartsOfRound && !begun && begun.error().code == model::Code::kNotFound; ++parts) {
+    if (auto good = instance.Wait(round_ns / kPartsOfRound); !good) return std::unexpected(good.error());
+    begun = instance.examination().Begin(remedy);
+  }
+  if (!begun) {
     if (remedy.of == 0) remedy.not_tried = begun.error().message;
     return false;
   }
@@ -43,7 +52,6 @@ Result<bool> Treat(const Laboratory& laboratory, Instance& instance, const model
   }
   instance.BeginWindow();
   // The calm time outlasts a round, or a loop that only rests between its rounds would pass for cured.
-  const int64_t round_ns = laboratory.RoundNs(PeriodNsOf(observed));
   const model::Window full = laboratory.FullWindow(laboratory.outage().shown.setup);
   const auto verdict =
       instance.Judge({round_ns, round_ns + (round_ns / 4), std::max(2 * round_ns, full.horizon_ns), true});

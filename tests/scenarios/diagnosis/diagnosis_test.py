@@ -6,10 +6,12 @@ import signal
 import subprocess
 import tempfile
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 CSNAKE = os.environ["CSNAKE_BIN"] + "/csnake"
 SOURCE = Path(__file__).with_name("cluster.c")
+FLAWS = "memory", "file", "deadlock", "connection", "crash", "overload"
 
 
 def soak_of(flaw):
@@ -27,22 +29,32 @@ def soak_of(flaw):
 
 
 class Diagnoses(unittest.TestCase):
-    def csnake(self, *words, code=0):
-        done = subprocess.run([CSNAKE, *words], cwd=self.folder, capture_output=True, text=True, check=False)
-        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
-        return done.stdout + (done.stderr if code else "")
+    @classmethod
+    def setUpClass(cls):
+        """Each outage is also confirmed in real time, in which the systems are idle. So the searches run at once."""
+        cls.root = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        for flaw in FLAWS + ("unsearched",):
+            (cls.root / flaw).mkdir()
+            shutil.copy(SOURCE, cls.root / flaw)
+            subprocess.run(["cc", "-g", "-pthread", "cluster.c", "-o", "cluster"], cwd=cls.root / flaw, check=True)
+            (cls.root / flaw / "csnake.yml").write_text(json.dumps({"version": 1, "soaks": [soak_of(flaw)]}))
+        with ThreadPoolExecutor(len(FLAWS)) as pool:
+            cls.searches = {flaw: pool.submit(cls.call, flaw, "soak", "--json", "--as-configured", "--event", "stall")
+                            for flaw in FLAWS}
 
-    def prepare(self, flaw):
-        self.folder = Path(tempfile.mkdtemp())
-        self.addCleanup(shutil.rmtree, self.folder)
-        shutil.copy(SOURCE, self.folder)
-        subprocess.run(["cc", "-g", "-pthread", "cluster.c", "-o", "cluster"], cwd=self.folder, check=True)
-        config = {"version": 1, "run": {"clock": "simulated"}, "soaks": [soak_of(flaw)]}
-        (self.folder / "csnake.yml").write_text(json.dumps(config))
+    @classmethod
+    def call(cls, flaw, *words):
+        return subprocess.run([CSNAKE, *words], cwd=cls.root / flaw, capture_output=True, text=True, check=False)
+
+    def output(self, done):
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        return done.stdout
+
+    def csnake(self, *words):
+        return self.output(self.call("memory", *words))
 
     def diagnose(self, flaw):
-        self.prepare(flaw)
-        found = json.loads(self.csnake("soak", "--json", "--as-configured", "--event", "stall"))
+        found = json.loads(self.output(self.searches[flaw].result()))
         outages = found["confirmed"] + found["damage"]
         self.assertEqual(len(outages), 1, found)
         diagnosis = outages[0]["diagnosis"]
@@ -70,15 +82,15 @@ class Diagnoses(unittest.TestCase):
         self.assertIn("refusing the follower", SOURCE.read_text().splitlines()[frame["line"] - 1])
         self.assertIn("Replicate", self.functions(diagnosis))
 
-        finding = json.loads(self.csnake("cycles", "--json"))["findings"][0]["id"]
+        finding = json.loads(self.csnake("cycles", "--json"))["clusters"][0]["id"]
         self.assertIn("CheckPosition", self.csnake("show", finding))
         again = json.loads(self.csnake("soak", "--diagnose", "--json"))["confirmed"][0]["diagnosis"]
         self.check(again, "repeats", "leader", ("restart", "follower"))
-        self.assertEqual(json.loads(self.csnake("cycles", "--json"))["findings"][0]["id"], finding)
+        self.assertEqual(json.loads(self.csnake("cycles", "--json"))["clusters"][0]["id"], finding)
         self.check_hold(finding)
 
     def check_hold(self, finding):
-        with subprocess.Popen([CSNAKE, "repro", finding, "--hold"], cwd=self.folder, stdout=subprocess.PIPE,
+        with subprocess.Popen([CSNAKE, "repro", finding, "--hold"], cwd=self.root / "memory", stdout=subprocess.PIPE,
                               text=True) as held:
             try:
                 line = next(one for one in held.stdout if one.endswith("# follower\n"))
@@ -100,8 +112,8 @@ class Diagnoses(unittest.TestCase):
 
     def test_a_silent_connection(self):
         diagnosis = self.diagnose("connection")
-        self.assertEqual(diagnosis["shape"], "waits")
-        self.check(diagnosis, "waits", diagnosis["node"], ("reset", "follower"))
+        self.check(diagnosis, "waits", "follower", ("reset", "follower"))
+        self.assertEqual(diagnosis["waits_for"], "leader")
 
     def test_a_crash(self):
         diagnosis = self.diagnose("crash")
@@ -117,8 +129,9 @@ class Diagnoses(unittest.TestCase):
         self.assertIn([one["kind"] for one in diagnosis["remedies"] if one["is_cure"]], (["pause_load"], ["stop_load"]))
 
     def test_nothing_to_diagnose(self):
-        self.prepare("memory")
-        self.assertIn("no confirmed outage", self.csnake("soak", "--diagnose", code=3))
+        done = self.call("unsearched", "soak", "--diagnose")
+        self.assertEqual(done.returncode, 3)
+        self.assertIn("no confirmed outage", done.stderr)
 
 
 if __name__ == "__main__":
