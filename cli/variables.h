@@ -50,6 +50,7 @@ inline constexpr auto kVariables = std::to_array<Variable>({
     {"CSNAKE_LOAD_COPY", "csnake", "CSnake sets it to 1, 2 and so on for the copies of a load that a spike adds."},
     {"CSNAKE_RELAY", "csnake", "CSnake sets it for the servers and loads whose links or disks it relays."},
     {"CSNAKE_ACTIVITY", "csnake", "CSnake sets it, with `LD_PRELOAD`, for servers whose files and sockets it watches."},
+    {"CSNAKE_TRACE", "csnake", "CSnake sets it, with `LD_PRELOAD`, for the nodes of an instance that it diagnoses."},
     {"GITHUB_ACTIONS", "csnake gate", "When it is set, `--annotate auto` marks findings at their source lines."},
     {"TMPDIR", "all",
      "The folder for temporary files, if it is writable; else `/tmp` or `/var/tmp`, and for runs `/dev/shm` first."},

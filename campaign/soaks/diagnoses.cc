@@ -60,7 +60,7 @@ model::Result<void> Diagnoses::Store(model::Diagnosis diagnosis) {
   return store::WriteDiagnoses(stored_, *campaign_);
 }
 
-bool HasRoomForTwo(const config::Config& config, const Case& outage, int jobs) {
+bool HasRoomForSeveral(const config::Config& config, const Case& outage, int jobs) {
   return jobs != 1 && config.jobs != 1 && !runner::MustRunAlone(config, *config::FindSoak(config, outage.shown.setup));
 }
 
@@ -87,7 +87,7 @@ model::Result<size_t> DiagnoseStored(const config::Config& config, const std::ve
       sink.OnMessage(runner::Severity::kNote, WordsFor(*sites.Now(), one) + " begins");
       model::Result<void> good;
       const auto keep = [&](const model::Diagnosis& diagnosis) { good = diagnoses->Store(diagnosis); };
-      const model::Diagnosis whole = Diagnose(config, world, stop, one, HasRoomForTwo(config, one, jobs), keep);
+      const model::Diagnosis whole = Diagnose(config, world, stop, one, HasRoomForSeveral(config, one, jobs), keep);
       if (!whole.is_complete) sink.OnMessage(runner::Severity::kWarning, whole.limits.back());
       if (good) keep(whole);
       if (!good) return std::unexpected(good.error());

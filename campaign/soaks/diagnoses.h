@@ -49,8 +49,8 @@ model::Result<size_t> DiagnoseStored(const config::Config& config, const std::ve
                                      int jobs, Sites& sites, store::Campaign& campaign, runner::ProgressSink& sink,
                                      const std::atomic<int>& stop);
 
-// Whether the diagnosis of this outage may run two instances at once. `jobs` is as in SessionOptions.
-bool HasRoomForTwo(const config::Config& config, const Case& outage, int jobs);
+// Whether the diagnosis of this outage may run several instances at once. `jobs` is as in SessionOptions.
+bool HasRoomForSeveral(const config::Config& config, const Case& outage, int jobs);
 
 // "diagnosis of the outage after pause db for 2s".
 std::string WordsFor(const model::Catalogue& catalogue, const Case& outage);

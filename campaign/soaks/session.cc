@@ -207,7 +207,7 @@ class Session {
     const auto outage = MayDiagnose() && has_room ? diagnoses_.Take(is_urgent) : std::nullopt;
     if (!outage) return false;
     const double share = ShareOf({.plan = model::PlanOf(outage->shown)});
-    const bool in_parallel = Allowed() > 1 && HasRoomForTwo(config_, *outage, options_.jobs);
+    const bool in_parallel = Allowed() > 1 && HasRoomForSeveral(config_, *outage, options_.jobs);
     const std::string words = doing_ = WordsFor(*sites_.Now(), *outage);
     ++working_, ++diagnosing_, taken_ += share, urgent_diagnoses_ += is_urgent ? 1 : 0;
     lock.unlock();

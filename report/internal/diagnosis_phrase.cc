@@ -59,7 +59,7 @@ std::string OneOccurrence(const model::Step& step) {
     case kStart:
       return "starts a process" + (step.text.empty() ? "" : " of " + Code(step.text));
     case kExit:
-      return "has a process that ends" + (step.text.empty() ? "" : " with " + Words(step.text)) +
+      return "loses a process" + (step.text.empty() ? "" : " (" + Words(step.text) + ")") +
              AgeAfter("after", step.age_ns);
     case kSend:
       return "sends " + DataOf(step.sent) + PeerAfter("to", step);

@@ -24,6 +24,24 @@ uint64_t AfterColon(const std::string& field) {
   return std::strtoull(field.substr(field.find(':') + 1).c_str(), nullptr, 16);
 }
 
+// A line is "NUMBER: USERS PROTOCOL FLAGS TYPE STATE INODE PATH". A connection that waits for its accept has the path
+// of its listener, and no inode yet.
+void AddUnixListeners(pid_t process, std::map<uint64_t, SocketState>& sockets) {
+  constexpr uint64_t kAccepts = 0x10000;
+  std::map<std::string, uint64_t> listeners, waiting;
+  std::ifstream in(fmt::format("/proc/{}/net/unix", process));
+  for (std::string line; std::getline(in, line);) {
+    std::string other, flags, path;
+    uint64_t inode = 0;
+    std::istringstream fields(line);
+    if (!(fields >> other >> other >> other >> flags >> other >> other >> inode) || !std::getline(fields, path))
+      continue;
+    if ((AfterColon(flags) & kAccepts) != 0) listeners[path] = inode;
+    if (inode == 0) ++waiting[path];
+  }
+  for (const auto& [path, inode] : listeners) sockets[inode] = {.listens = true, .waiting = waiting[path]};
+}
+
 }  // namespace
 
 // A line is "0: 0100007F:1F90 00000000:0000 0A SENT:RECEIVED TIMER:WHEN RESENT UID PROBES INODE ...".
@@ -43,6 +61,7 @@ std::map<uint64_t, SocketState> SocketTableOf(pid_t process) {
                           .waiting = AfterColon(queues)};
     }
   }
+  AddUnixListeners(process, sockets);
   return sockets;
 }
 

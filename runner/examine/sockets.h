@@ -18,7 +18,7 @@ struct SocketState {
   uint64_t waiting = 0;  // Bytes that were not read, or connections that were not accepted.
 };
 
-// The TCP and UDP sockets in the network of a process, by inode. Cost: 10 ms or more.
+// The TCP and UDP sockets and the Unix listeners in the network of a process, by inode. Cost: 10 ms or more.
 std::map<uint64_t, SocketState> SocketTableOf(pid_t process);
 
 // Resets those connections of the process that have these inodes, and returns how many.

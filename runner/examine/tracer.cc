@@ -151,8 +151,9 @@ void Tracer::Take(const csnake_note& note) {
   if (step.kind == StepKind::kExit) return AddExit(std::move(step));
   if (step.kind != StepKind::kLog) return Add(std::move(step));
   if (step.file == 0 || step.file == source.inode) return source.join.AddPiece(std::move(step));
+  const bool is_whole = step.text.ends_with('\n') || step.text.size() == CSNAKE_TRACE_TEXT - 1;
   step.text.resize(std::min(step.text.size(), step.text.find_first_of("\r\n")));
-  if (IsSentence(step.text)) AddLine(std::move(step));
+  if (is_whole && IsSentence(step.text)) AddLine(std::move(step));
 }
 
 bool Tracer::IsNative(const std::string& node, std::span<const CodeAddress> addresses) {

@@ -70,13 +70,14 @@ size_t LoggerDepth(const model::Trace& trace, const Step& line) {
   return depths.empty() ? 0 : std::min(depths[std::min(depths.size(), kSharedByLines) - 1], kWrapperDepth);
 }
 
-// Frames without a name may be wrappers too, so the run of wrappers goes on across them.
+// Frames without a name may be wrappers too, so the run of wrappers goes on across them. All that a logger calls
+// belongs to it, whatever its name.
 size_t WrapperDepth(StepKind kind, const Stack& stack, size_t depth) {
   const size_t most = kind == StepKind::kLog ? kWrapperDepth : kWrapperDepth / 2;
   for (size_t at = depth; at + 1 < stack.size() && at < most; ++at) {
     if (IsWrapperOf(kind, stack[at]))
       depth = at + 1;
-    else if (!stack[at].function.empty())
+    else if (!stack[at].function.empty() && (kind != StepKind::kLog || at >= kNearFrames))
       break;
   }
   return depth;

@@ -92,7 +92,10 @@ class Diagnosing {
   Result<void> Observe() {
     const int64_t round_ns = laboratory_.RoundNs(), length_ns = kRounds * round_ns;
     auto twin = std::async(Launch(), [&] { return ObserveTwin(laboratory_, length_ns + round_ns); });
-    if (!in_parallel_) twin.wait();
+    auto lifting = std::async(Launch(), [&, has_stress = diagnosis_.setup.condition.slowed.has_value()] {
+      return has_stress ? LiftStress(laboratory_, diagnosis_.lifted) : std::nullopt;
+    });
+    if (!in_parallel_) twin.wait(), lifting.wait();
     auto failed = laboratory_.OpenFailed(length_ns);
     if (!failed) return std::unexpected(failed.error());
     if (!(failed_ = *std::move(failed)))
@@ -103,6 +106,9 @@ class Diagnosing {
     auto healthy = Await(twin);
     if (!healthy) return std::unexpected(healthy.error());
     twin_ = *std::move(healthy);
+    auto relieved = Await(lifting);
+    if (!relieved) return std::unexpected(relieved.error());
+    relieved_ = *std::move(relieved);
     ReadFailed(*samples);
     const int64_t horizon_ns = laboratory_.FullWindow(AsConfigured(diagnosis_.setup)).horizon_ns;
     if (diagnosis_.shape == model::Shape::kEnded || diagnosis_.shape == model::Shape::kOverloaded ||
@@ -126,32 +132,28 @@ class Diagnosing {
     std::set<std::pair<std::string, std::string>> links;
     for (const model::InstanceSample& sample : down_.samples) links.insert_range(sample.links);
     diagnosis_.remedies = RemediesFor(diagnosis_, servers, links, laboratory_.outage().shown.struck);
-    model::StayedDown lifted;
-    auto lifting = std::async(
-        Launch(), [&, period_ns = PeriodNsOf(diagnosis_), has_stress = diagnosis_.setup.condition.slowed.has_value()] {
-          return has_stress ? LiftStress(laboratory_, period_ns, lifted) : std::nullopt;
-        });
-    const auto cured = FindCure(laboratory_, std::move(failed_), diagnosis_);
-    const auto relieved = lifting.get();
-    diagnosis_.lifted = lifted;
+    if (diagnosis_.OutlastsStress()) {
+      laboratory_.WorkWithoutStress();
+      if (failed_) failed_->LiftStress();
+    }
+    const int64_t untreated_ns = down_.watch.LengthNs();
+    const auto cured = FindCure(laboratory_, std::move(failed_), untreated_ns, diagnosis_);
     std::vector<Recovery> recoveries;
-    if (relieved && *relieved)
-      recoveries.push_back({model::Twin::kWithoutStress, &(*relieved)->instance, (*relieved)->period});
     if (cured && *cured) recoveries.push_back({model::Twin::kCured, &(*cured)->instance, (*cured)->period});
     Compare(std::move(recoveries));
-    if (!cured) return std::unexpected(cured.error());
-    return relieved.transform([](const auto&) {});
+    return cured.transform([](const auto&) {});
   }
 
  private:
   std::launch Launch() const { return in_parallel_ ? std::launch::async : std::launch::deferred; }
 
   // In real time an instance goes on, and has to be looked at meanwhile.
-  Result<HealthyTwin> Await(std::future<Result<HealthyTwin>>& twin) {
+  template <typename Value>
+  Result<Value> Await(std::future<Result<Value>>& other) {
     while (failed_->record().plan.clock == model::Clock::kReal &&
-           twin.wait_for(std::chrono::seconds(0)) == std::future_status::timeout)
+           other.wait_for(std::chrono::seconds(0)) == std::future_status::timeout)
       if (auto good = failed_->Wait(kSecond); !good) return std::unexpected(good.error());
-    return twin.get();
+    return other.get();
   }
 
   void ReadFailed(const std::vector<model::InstanceSample>& samples) {
@@ -167,6 +169,8 @@ class Diagnosing {
   // A recovery from the outage itself differs least from the failing round, and the first start differs most.
   void Compare(std::vector<Recovery> recoveries) {
     const Observed& twin = twin_.instance;
+    if (relieved_)
+      recoveries.insert(recoveries.begin(), {model::Twin::kWithoutStress, &relieved_->instance, relieved_->period});
     if (!twin_.record.plan.trigger.IsNothing())
       recoveries.push_back({model::Twin::kShorterTrigger, &twin, {twin.trigger_ns, twin.watch.end_ns}});
     recoveries.push_back({model::Twin::kControl, &twin, twin.steady});
@@ -183,6 +187,7 @@ class Diagnosing {
   Circumstances circumstances_;
   Observed down_;
   HealthyTwin twin_;
+  std::optional<Helped> relieved_;  // By the lifting of the stress.
 };
 
 }  // namespace

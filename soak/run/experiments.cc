@@ -1,6 +1,7 @@
 #include "soak/run/experiments.h"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 namespace csnake::soak {
@@ -11,6 +12,9 @@ using model::RemedyKind;
 using model::Result;
 
 constexpr int kPartsOfRound = 8;
+
+// Where rounds overlap, their period tells nothing about the length of one.
+int64_t PeriodNsOf(const model::Diagnosis& observed) { return observed.overlaps ? 0 : observed.period_ns; }
 
 // The round that was under way when the help came may be the one that succeeds.
 Helped HelpedSince(Instance& instance, int64_t since_ns) {
@@ -71,8 +75,9 @@ Result<bool> Treat(const Laboratory& laboratory, Instance& instance, const model
 Result<model::StayedDown> Untreated(Laboratory& laboratory, int64_t first_ns, int64_t treated_ns, int64_t back_ns) {
   model::StayedDown untreated{.watched_ns = back_ns};
   const auto add = [&](bool is_down) { untreated.down += is_down ? 1 : 0, ++untreated.of; };
-  if (first_ns >= back_ns) add(true);
-  for (const model::Trial& trial : laboratory.outage().alike)
+  const bool is_like_trials = !laboratory.lifts_stress();
+  if (is_like_trials && first_ns >= back_ns) add(true);
+  for (const model::Trial& trial : is_like_trials ? laboratory.outage().alike : std::span<const model::Trial>())
     if (laboratory.IsBack(trial) ? trial.recovery_ns > treated_ns : trial.watched_ns >= back_ns && !trial.is_void)
       add(!laboratory.IsBack(trial) || trial.recovery_ns > back_ns);
   if (untreated.of > 0) return untreated;
@@ -87,9 +92,9 @@ Result<model::StayedDown> Untreated(Laboratory& laboratory, int64_t first_ns, in
 
 }  // namespace
 
-Result<std::optional<Helped>> FindCure(Laboratory& laboratory, std::unique_ptr<Instance> failed,
+Result<std::optional<Helped>> FindCure(Laboratory& laboratory, std::unique_ptr<Instance> failed, int64_t untreated_ns,
                                        model::Diagnosis& diagnosis) {
-  const int64_t first_ns = failed->WatchedNs(), round_ns = laboratory.RoundNs(PeriodNsOf(diagnosis));
+  const int64_t first_ns = failed ? untreated_ns : 0, round_ns = laboratory.RoundNs(PeriodNsOf(diagnosis));
   for (Remedy& planned : std::exchange(diagnosis.remedies, {})) {
     if (!failed) {
       auto next = laboratory.OpenFailed(round_ns);
@@ -121,8 +126,8 @@ Result<std::optional<Helped>> FindCure(Laboratory& laboratory, std::unique_ptr<I
   return std::nullopt;
 }
 
-Result<std::optional<Helped>> LiftStress(Laboratory& laboratory, int64_t period_ns, model::StayedDown& lifted) {
-  const int64_t round_ns = laboratory.RoundNs(period_ns);
+Result<std::optional<Helped>> LiftStress(Laboratory& laboratory, model::StayedDown& lifted) {
+  const int64_t round_ns = laboratory.RoundNs();
   while (lifted.of < 2) {
     const auto failed = laboratory.OpenFailed(round_ns);
     if (!failed) return std::unexpected(failed.error());

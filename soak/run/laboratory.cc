@@ -36,6 +36,7 @@ Result<std::unique_ptr<Instance>> Laboratory::OpenFailed(int64_t down_ns) {
     if (!instance) return instance;
     const auto is_down = StaysDown(**instance, down_ns);
     if (!is_down) return std::unexpected(is_down.error());
+    if (*is_down && lifts_stress_) (*instance)->LiftStress();
     if (*is_down) return instance;
   }
   return nullptr;

@@ -21,6 +21,9 @@ class Laboratory {
   // An instance that has been down for this long since the outage's trigger. An outage may strike only some instances, so
   // several are tried. Null: all of them recovered.
   model::Result<std::unique_ptr<Instance>> OpenFailed(int64_t down_ns);
+  // From now on, OpenFailed() lifts the stress of its instance. No other call may run meanwhile.
+  void WorkWithoutStress() { lifts_stress_ = true; }
+  bool lifts_stress() const { return lifts_stress_; }
   // Whether it is still down so long after the beginning of its window. One that recovers is observed until it is calm.
   model::Result<bool> StaysDown(Instance& instance, int64_t length_ns) const;
   bool IsBack(const model::Trial& verdict) const;
@@ -38,6 +41,7 @@ class Laboratory {
   const Case& outage_;
   const config::Soak& soak_;
   Healthy healthy_;
+  bool lifts_stress_ = false;
 };
 
 }  // namespace csnake::soak

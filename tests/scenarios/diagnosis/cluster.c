@@ -1,7 +1,7 @@
 /* Small servers with one planted flaw each, and their load. All listen on the loopback address.
  *
  *   cluster leader PORT
- *   cluster follower PORT LEADER_PORT DIR memory|file|deadlock|connection|crash
+ *   cluster follower PORT LEADER_PORT DIR memory|file|deadlock|connection|crash|slow
  *   cluster worker PORT
  *   cluster load PORT ATTEMPTS */
 #include <arpa/inet.h>
@@ -102,12 +102,21 @@ static char AfterLoss(char position) {
   return 'x';
 }
 
+static void StoreSnapshot(void) {
+  FILE* const snapshot = fopen("snapshot", "w");
+  if (!snapshot) exit(1);
+  for (int part = 0; part < 40; ++part)
+    if (fputs("a part", snapshot) < 0 || fflush(snapshot) != 0 || fsync(fileno(snapshot)) != 0) exit(1);
+  (void)fclose(snapshot);
+}
+
 static void* Replicate(void* unused) {
   for (char position = access("lost", F_OK) == 0 ? 'x' : 'o';; sleep(kRetryS)) {
     const int file = OpenSocket(Number(3));
     char letter = 0;
-    if (write(file, &position, 1) == 1)
-      while (read(file, &letter, 1) == 1 && write(file, "a", 1) == 1) fresh_s = time(NULL);
+    const int has_asked = write(file, &position, 1) == 1;
+    if (HasFlaw("slow")) StoreSnapshot();
+    while (has_asked && read(file, &letter, 1) == 1 && write(file, "a", 1) == 1) fresh_s = time(NULL);
     close(file);
     Emit("lost the leader\n");
     position = AfterLoss(position);

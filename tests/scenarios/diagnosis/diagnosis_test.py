@@ -11,7 +11,7 @@ from pathlib import Path
 
 CSNAKE = os.environ["CSNAKE_BIN"] + "/csnake"
 SOURCE = Path(__file__).with_name("cluster.c")
-FLAWS = "memory", "file", "deadlock", "connection", "crash", "overload"
+FLAWS = "memory", "file", "deadlock", "connection", "crash", "overload", "slow"
 
 
 def soak_of(flaw):
@@ -22,10 +22,11 @@ def soak_of(flaw):
                    {"name": "follower", "after": "leader",
                     "run": ["./cluster", "follower", "{port:follower}", "{port:leader}", "{dir}", flaw]}]
     victim = servers[-1]["name"]
+    event = {"restart": victim} if flaw == "slow" else {"pause": victim, "length": "6s"}
     return {"name": "pair", "servers": [{**one, "ready": {"port": one["name"]}} for one in servers],
             "run": ["./cluster", "load", f"{{port:{victim}}}", "4" if flaw == "overload" else "1"],
             "health": "answered/s: {number}", "longest_timeout": "6s", "horizon": "40s", "auto_events": [],
-            "events": [{"name": "stall", "pause": victim, "length": "6s"}]}
+            "events": [{"name": "trigger", **event}]}
 
 
 class Diagnoses(unittest.TestCase):
@@ -39,7 +40,9 @@ class Diagnoses(unittest.TestCase):
             subprocess.run(["cc", "-g", "-pthread", "cluster.c", "-o", "cluster"], cwd=cls.root / flaw, check=True)
             (cls.root / flaw / "csnake.yml").write_text(json.dumps({"version": 1, "soaks": [soak_of(flaw)]}))
         with ThreadPoolExecutor(len(FLAWS)) as pool:
-            cls.searches = {flaw: pool.submit(cls.call, flaw, "soak", "--json", "--as-configured", "--event", "stall")
+            cls.searches = {flaw: pool.submit(cls.call, flaw, "soak", "--json",
+                                              *(["--until-found"] if flaw == "slow" else
+                                                ["--as-configured", "--event", "trigger"]))
                             for flaw in FLAWS}
 
     @classmethod
@@ -127,6 +130,13 @@ class Diagnoses(unittest.TestCase):
         self.assertEqual(diagnosis["queue"]["kind"], "backlog")
         self.assertIn("RenderPage", self.functions(diagnosis)[:1])
         self.assertIn([one["kind"] for one in diagnosis["remedies"] if one["is_cure"]], (["pause_load"], ["stop_load"]))
+
+    def test_a_stress_that_only_starts_the_outage_is_no_condition(self):
+        diagnosis = self.diagnose("slow")
+        self.assertEqual((diagnosis["lifted"]["down"], diagnosis["lifted"]["of"]), (2, 2))
+        self.check(diagnosis, "repeats", "leader", ("restart", "follower"))
+        findings = json.loads(self.output(self.call("slow", "cycles", "--json")))["clusters"]
+        self.assertEqual([one["verdict"] for one in findings], ["confirmed"])
 
     def test_nothing_to_diagnose(self):
         done = self.call("unsearched", "soak", "--diagnose")

@@ -1,5 +1,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/un.h>
+#include <unistd.h>
 
 #include <cstring>
 #include <string>
@@ -8,7 +12,9 @@
 #include "runner/examine/connections.h"
 #include "runner/examine/go_names.h"
 #include "runner/examine/log_join.h"
+#include "runner/examine/sockets.h"
 #include "runner/examine/symbols.h"
+#include "runner/process/descriptor.h"
 
 namespace csnake::runner {
 namespace {
@@ -80,6 +86,20 @@ TEST(GoNames, FindsTheFunctionAroundAnOffset) {
   EXPECT_EQ(GoFunctionAt(table, 0x40), "main.bc");
   EXPECT_EQ(GoFunctionAt(table, 0x80), "");
   EXPECT_EQ(GoFunctionAt(std::string_view(table).substr(0, 100), 0x40), "");
+}
+
+TEST(SocketTable, CountsTheBacklogOfAUnixListener) {
+  const Descriptor listener(socket(AF_UNIX, SOCK_STREAM, 0));
+  sockaddr_un address{.sun_family = AF_UNIX, .sun_path = {}};
+  socklen_t bytes = sizeof address;
+  auto* const named = reinterpret_cast<sockaddr*>(&address);
+  ASSERT_EQ(bind(*listener, named, sizeof address.sun_family), 0);  // The kernel chooses a name.
+  ASSERT_EQ(getsockname(*listener, named, &bytes) + listen(*listener, 8), 0);
+  const Descriptor first(socket(AF_UNIX, SOCK_STREAM, 0)), second(socket(AF_UNIX, SOCK_STREAM, 0));
+  ASSERT_EQ(connect(*first, named, bytes) + connect(*second, named, bytes), 0);
+  struct stat status{};
+  ASSERT_EQ(fstat(*listener, &status), 0);
+  EXPECT_EQ(SocketTableOf(getpid()).at(status.st_ino).waiting, 2U);
 }
 
 TEST(Symbols, NamesThePackageWithDebugFilesOnlyForAPackagedProgram) {
