@@ -61,7 +61,8 @@ model::Result<void> Diagnoses::Store(model::Diagnosis diagnosis) {
 }
 
 bool HasRoomForSeveral(const config::Config& config, const Case& outage, int jobs) {
-  return jobs != 1 && config.jobs != 1 && !runner::MustRunAlone(config, *config::FindSoak(config, outage.shown.setup));
+  return (jobs == 0 || jobs >= kInstancesAtOnce) && (config.jobs == 0 || config.jobs >= kInstancesAtOnce) &&
+         !runner::MustRunAlone(config, *config::FindSoak(config, outage.shown.setup));
 }
 
 std::string WordsFor(const model::Catalogue& catalogue, const Case& outage) {

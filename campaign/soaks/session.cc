@@ -203,11 +203,12 @@ class Session {
 
   // Returns whether there was an outage to diagnose. One that is not urgent waits until no trial is missing.
   bool DiagnoseNext(bool is_urgent, Executor& recorder, Lock& lock) {
-    const bool has_room = working_ == 0 || (working_ < Allowed() && (is_urgent || diagnosing_ == 0));
+    const bool has_room =
+        working_ == 0 || (working_ < Allowed() && taken_ + kRounding < machines_ && (is_urgent || diagnosing_ == 0));
     const auto outage = MayDiagnose() && has_room ? diagnoses_.Take(is_urgent) : std::nullopt;
     if (!outage) return false;
-    const double share = ShareOf({.plan = model::PlanOf(outage->shown)});
     const bool in_parallel = Allowed() > 1 && HasRoomForSeveral(config_, *outage, options_.jobs);
+    const double share = (in_parallel ? kInstancesAtOnce : 1) * ShareOf({.plan = model::PlanOf(outage->shown)});
     const std::string words = doing_ = WordsFor(*sites_.Now(), *outage);
     ++working_, ++diagnosing_, taken_ += share, urgent_diagnoses_ += is_urgent ? 1 : 0;
     lock.unlock();
@@ -221,6 +222,7 @@ class Session {
     lock.lock();
     sink_.OnMessage(Severity::kNote,
                     words + (whole.is_complete ? " is made" : " is not complete: " + whole.limits.back()));
+    ended_ = ended_ || (options_.is_decided && options_.is_decided());
     --working_, --diagnosing_, taken_ -= share, urgent_diagnoses_ -= is_urgent ? 1 : 0;
     changed_.notify_all();
     return true;

@@ -49,7 +49,10 @@ std::shared_ptr<const Diagnosis> Shared(const Diagnosis* diagnosis) {
 
 void Attach(std::span<const Diagnosis> diagnoses, model::Confirmation& outage) {
   outage.diagnosis = Shared(DiagnosisOf(diagnoses, outage.setup, outage.trigger));
-  outage.outlasts_stress = outage.diagnosis && outage.diagnosis->OutlastsStress();
+  // Only a slowed device or loop can be lifted. Another rate or scale stays a condition.
+  const model::Condition& condition = outage.setup.condition;
+  outage.outlasts_stress =
+      outage.diagnosis && outage.diagnosis->OutlastsStress() && condition.rate == 0 && condition.scales.empty();
   for (model::Confirmation& variant : outage.variants) Attach(diagnoses, variant);
 }
 

@@ -60,6 +60,8 @@ void CompareWithTwins(const Observed& failed, const Observed& twin, std::span<co
            (action.node == circumstances.taken_away || action.peer == circumstances.taken_away);
   };
   ForgetRound(diagnosis);
+  diagnosis.shape = Shape::kUnknown;
+  diagnosis.node.clear();
   diagnosis.failing.clear();
   diagnosis.waits_for.clear();
   const std::map<model::Action, double> usual = RatesIn(twin, twin.steady);

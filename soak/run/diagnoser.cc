@@ -111,15 +111,15 @@ class Diagnosing {
     relieved_ = *std::move(relieved);
     ReadFailed(*samples);
     const int64_t horizon_ns = laboratory_.FullWindow(AsConfigured(diagnosis_.setup)).horizon_ns;
-    if (diagnosis_.shape == model::Shape::kEnded || diagnosis_.shape == model::Shape::kOverloaded ||
-        diagnosis_.rounds >= kRounds || failed_->WatchedNs() >= horizon_ns)
-      return {};
-    const auto is_down = laboratory_.StaysDown(*failed_, horizon_ns);
+    const bool is_clear = diagnosis_.shape == model::Shape::kEnded || diagnosis_.shape == model::Shape::kOverloaded ||
+                          diagnosis_.rounds >= kRounds;
+    // It is judged again in any case, because it may have recovered since its last verdict.
+    const auto is_down = laboratory_.StaysDown(*failed_, std::max(failed_->WatchedNs(), is_clear ? 0 : horizon_ns));
     if (!is_down) return std::unexpected(is_down.error());
-    if (*is_down)
-      ReadFailed(*samples);
-    else
+    if (!*is_down)
       failed_.reset();
+    else if (!is_clear)
+      ReadFailed(*samples);
     return {};
   }
 
@@ -150,7 +150,7 @@ class Diagnosing {
   // In real time an instance goes on, and has to be looked at meanwhile.
   template <typename Value>
   Result<Value> Await(std::future<Result<Value>>& other) {
-    while (failed_->record().plan.clock == model::Clock::kReal &&
+    while (failed_->record().plan.clock == model::Clock::kReal && failed_->record().ending.empty() &&
            other.wait_for(std::chrono::seconds(0)) == std::future_status::timeout)
       if (auto good = failed_->Wait(kSecond); !good) return std::unexpected(good.error());
     return other.get();

@@ -13,7 +13,9 @@
 
 namespace csnake::soak {
 
-// `world` starts traced instances. With `in_parallel` up to three run at once. `observed` gets the diagnosis before its experiments.
+inline constexpr int kInstancesAtOnce = 3;  // The failed one, its twin, and one whose stress is lifted.
+
+// `world` starts traced instances. With `in_parallel` several run at once. `observed` gets the diagnosis before its experiments.
 // What goes wrong, an interruption too, leaves a diagnosis that is not complete and has the reason among its limits.
 model::Diagnosis Diagnose(const config::Config& config, const World& world, const std::atomic<int>& stop,
                           const Case& outage, bool in_parallel,

@@ -80,6 +80,8 @@ Result<model::StayedDown> Untreated(Laboratory& laboratory, int64_t first_ns, in
   for (const model::Trial& trial : is_like_trials ? laboratory.outage().alike : std::span<const model::Trial>())
     if (laboratory.IsBack(trial) ? trial.recovery_ns > treated_ns : trial.watched_ns >= back_ns && !trial.is_void)
       add(!laboratory.IsBack(trial) || trial.recovery_ns > back_ns);
+  for (const int64_t healed_ns : is_like_trials ? laboratory.HealedAfter() : std::vector<int64_t>())
+    if (healed_ns > treated_ns) add(healed_ns > back_ns);
   if (untreated.of > 0) return untreated;
   const auto instance = laboratory.OpenFailed(treated_ns);
   if (!instance) return std::unexpected(instance.error());
@@ -131,7 +133,7 @@ Result<std::optional<Helped>> LiftStress(Laboratory& laboratory, model::StayedDo
   while (lifted.of < 2) {
     const auto failed = laboratory.OpenFailed(round_ns);
     if (!failed) return std::unexpected(failed.error());
-    if (!*failed) break;
+    if (!*failed || !(*failed)->record().ending.empty()) break;  // A soak that has ended has nothing to lift.
     Instance& instance = **failed;
     const int64_t since_ns = instance.now_ns() - round_ns;
     instance.LiftStress();

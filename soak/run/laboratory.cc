@@ -42,11 +42,18 @@ Result<std::unique_ptr<Instance>> Laboratory::OpenFailed(int64_t down_ns) {
   return nullptr;
 }
 
-Result<bool> Laboratory::StaysDown(Instance& instance, int64_t length_ns) const {
+Result<bool> Laboratory::StaysDown(Instance& instance, int64_t length_ns) {
   const int64_t calm_ns = std::min(FullWindow(outage_.shown.setup).calm_ns, length_ns);
-  return instance.Judge({calm_ns, length_ns, length_ns, true}).transform([&](const model::Trial& one) {
-    return !IsBack(one);
-  });
+  const auto verdict = instance.Judge({calm_ns, length_ns, length_ns, true});
+  if (!verdict) return std::unexpected(verdict.error());
+  const std::scoped_lock lock(mutex_);
+  if (IsBack(*verdict)) healed_ns_.push_back(verdict->recovery_ns);
+  return !IsBack(*verdict);
+}
+
+std::vector<int64_t> Laboratory::HealedAfter() const {
+  const std::scoped_lock lock(mutex_);
+  return healed_ns_;
 }
 
 // Work that keeps failing at full health is an outage only where it is this one.

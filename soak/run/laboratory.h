@@ -4,6 +4,8 @@
 #include <atomic>
 #include <cstdint>
 #include <memory>
+#include <mutex>
+#include <vector>
 
 #include "soak/diagnose/cases.h"
 #include "soak/run/instance.h"
@@ -25,7 +27,9 @@ class Laboratory {
   void WorkWithoutStress() { lifts_stress_ = true; }
   bool lifts_stress() const { return lifts_stress_; }
   // Whether it is still down so long after the beginning of its window. One that recovers is observed until it is calm.
-  model::Result<bool> StaysDown(Instance& instance, int64_t length_ns) const;
+  model::Result<bool> StaysDown(Instance& instance, int64_t length_ns);
+  // The recovery times of the instances that StaysDown() has seen to come back. None of them was treated.
+  std::vector<int64_t> HealedAfter() const;
   bool IsBack(const model::Trial& verdict) const;
 
   const Case& outage() const { return outage_; }
@@ -42,6 +46,8 @@ class Laboratory {
   const config::Soak& soak_;
   Healthy healthy_;
   bool lifts_stress_ = false;
+  mutable std::mutex mutex_;
+  std::vector<int64_t> healed_ns_;
 };
 
 }  // namespace csnake::soak
