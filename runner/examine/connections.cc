@@ -54,7 +54,7 @@ class Pairing {
   // given up may never have reached the server.
   bool IsStale(const std::deque<Connection*>& queue, const Noted& accept) const {
     if (accept.server.second == 0) return false;
-    if (is_relayed_) return queue.front()->given_up_ns.value_or(INT64_MAX) + kSkewNs < accept.at_ns;
+    if (is_relayed_) return queue.front()->given_up_ns.value_or(INT64_MAX) < accept.at_ns - kSkewNs;
     return queue.size() > 1 && queue[1]->connect->at_ns <= accept.at_ns + kSkewNs;
   }
 

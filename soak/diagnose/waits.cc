@@ -100,11 +100,17 @@ void AddLastSteps(const Observed& failed, const Observed& twin, model::Diagnosis
   for (const Occurrence& one : failed.In(failed.watch.LaterHalf()))
     if (diagnosis.shape == model::Shape::kWaits || usual.contains(InAnyNode(failed.trace.ActionOf(one))))
       left_out.insert(one.action);
+  // Nor has its work with a peer stopped if some of that goes on.
+  std::set<std::string> served;
+  for (const size_t number : left_out)
+    if (const Action& action = failed.trace.actions[number]; action.node == diagnosis.node && !action.peer.empty())
+      served.insert(action.peer);
   // The last traffic of a node that waits may lie before the trigger. That of one which has ended says nothing.
   const auto is_telling = [&](const Occurrence& one) {
     const Action& action = failed.trace.ActionOf(one);
     const bool is_routine = usual.contains(InAnyNode(action));
-    return action.node == diagnosis.node && (one.at_ns >= failed.trigger_ns || is_routine) &&
+    return action.node == diagnosis.node && !served.contains(action.peer) &&
+           (one.at_ns >= failed.trigger_ns || is_routine) &&
            (diagnosis.shape == model::Shape::kWaits || !is_routine || action.kind == StepKind::kLog);
   };
   std::vector<const Occurrence*> last;

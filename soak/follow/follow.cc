@@ -176,7 +176,7 @@ class FollowUp {
     outage_.clock = !IsAsConfigured() ? stayed().front()->clock : shows_simulated ? Clock::kSimulated : Clock::kReal;
     if (HasSteadyCost()) outage_.amplifiers = AmplifiersOf(catalogue_, table_, stayed());
     std::vector<model::Fault> amplifiers;
-    for (const model::Amplifier& one : outage_.amplifiers.found) amplifiers.push_back(one.fault);
+    std::ranges::transform(outage_.amplifiers.found, std::back_inserter(amplifiers), &model::Amplifier::fault);
     if (const auto limit = model::LoweredLimitOf(first_.setup)) amplifiers.push_back(limit->check);
     const Search& search = outage_.search =
         soak::Ablate(catalogue_, outage_.series, trials_, amplifiers, outage_.clock);

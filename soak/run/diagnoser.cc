@@ -98,8 +98,8 @@ class Diagnosing {
     if (!in_parallel_) twin.wait(), lifting.wait();
     auto failed = laboratory_.OpenFailed(length_ns);
     if (!failed) return std::unexpected(failed.error());
-    if (!(failed_ = *std::move(failed)))
-      return model::Fail(model::Code::kUnavailable, "the outage did not occur again");
+    failed_ = *std::move(failed);
+    if (!failed_) return model::Fail(model::Code::kUnavailable, "the outage did not occur again");
     circumstances_ = CircumstancesOf(*failed_, laboratory_.soak());
     auto samples = failed_->Sample(round_ns);
     if (!samples) return std::unexpected(samples.error());

@@ -101,7 +101,8 @@ Result<std::optional<Helped>> FindCure(Laboratory& laboratory, std::unique_ptr<I
     if (!failed) {
       auto next = laboratory.OpenFailed(round_ns);
       if (!next) return std::unexpected(next.error());
-      if (!(failed = *std::move(next))) return model::Fail(model::Code::kUnavailable, "the outage did not occur again");
+      failed = *std::move(next);
+      if (!failed) return model::Fail(model::Code::kUnavailable, "the outage did not occur again");
     }
     auto has_worked = Treat(laboratory, *failed, diagnosis, planned);
     if (!has_worked) return std::unexpected(has_worked.error());
@@ -110,10 +111,11 @@ Result<std::optional<Helped>> FindCure(Laboratory& laboratory, std::unique_ptr<I
     failed.reset();
     auto second = laboratory.OpenFailed(round_ns);
     if (!second) return std::unexpected(second.error());
-    if (!(failed = *std::move(second))) continue;
+    failed = *std::move(second);
+    if (!failed) continue;
     const int64_t treated_ns = failed->WatchedNs(), since_ns = failed->now_ns() - round_ns;
-    if (has_worked = Treat(laboratory, *failed, diagnosis, remedy); !has_worked)
-      return std::unexpected(has_worked.error());
+    has_worked = Treat(laboratory, *failed, diagnosis, remedy);
+    if (!has_worked) return std::unexpected(has_worked.error());
     if (!*has_worked) continue;
     Helped cured = HelpedSince(*failed, since_ns);
     failed.reset();

@@ -11,7 +11,6 @@ from pathlib import Path
 
 CSNAKE = os.environ["CSNAKE_BIN"] + "/csnake"
 SOURCE = Path(__file__).with_name("cluster.c")
-FLAWS = "memory", "file", "deadlock", "connection", "crash", "overload", "slow"
 
 
 def soak_of(flaw):
@@ -29,21 +28,21 @@ def soak_of(flaw):
             "events": [{"name": "trigger", **event}]}
 
 
-class Diagnoses(unittest.TestCase):
+class Searches(unittest.TestCase):
+    flaws = ()
+    options = ()
+
     @classmethod
     def setUpClass(cls):
-        """Each outage is also confirmed in real time, in which the systems are idle. So the searches run at once."""
+        """The searches run at once, since they are idle for most of the time."""
         cls.root = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
-        for flaw in FLAWS + ("unsearched",):
+        for flaw in cls.flaws + ("unsearched",):
             (cls.root / flaw).mkdir()
             shutil.copy(SOURCE, cls.root / flaw)
             subprocess.run(["cc", "-g", "-pthread", "cluster.c", "-o", "cluster"], cwd=cls.root / flaw, check=True)
             (cls.root / flaw / "csnake.yml").write_text(json.dumps({"version": 1, "soaks": [soak_of(flaw)]}))
-        with ThreadPoolExecutor(len(FLAWS)) as pool:
-            cls.searches = {flaw: pool.submit(cls.call, flaw, "soak", "--json",
-                                              *(["--until-found"] if flaw == "slow" else
-                                                ["--as-configured", "--event", "trigger"]))
-                            for flaw in FLAWS}
+        with ThreadPoolExecutor(len(cls.flaws)) as pool:
+            cls.searches = {flaw: pool.submit(cls.call, flaw, "soak", "--json", *cls.options) for flaw in cls.flaws}
 
     @classmethod
     def call(cls, flaw, *words):
@@ -71,6 +70,13 @@ class Diagnoses(unittest.TestCase):
     @staticmethod
     def functions(diagnosis):
         return [one["stack"][0]["function"] for one in diagnosis["functions"]]
+
+
+class Shapes(Searches):
+    """These outages need no stress, so each is also confirmed in real time."""
+
+    flaws = "memory", "file", "deadlock", "connection", "crash", "overload"
+    options = "--as-configured", "--event", "trigger"
 
     def test_a_round_with_its_state_in_memory(self):
         diagnosis = self.diagnose("memory")
@@ -131,16 +137,22 @@ class Diagnoses(unittest.TestCase):
         self.assertIn("RenderPage", self.functions(diagnosis)[:1])
         self.assertIn([one["kind"] for one in diagnosis["remedies"] if one["is_cure"]], (["pause_load"], ["stop_load"]))
 
+
+class UnderStress(Searches):
+    flaws = ("slow",)
+    options = ("--until-found",)
+
     def test_a_stress_that_only_starts_the_outage_is_no_condition(self):
         diagnosis = self.diagnose("slow")
         self.assertEqual((diagnosis["lifted"]["down"], diagnosis["lifted"]["of"]), (2, 2))
         self.check(diagnosis, "repeats", "leader", ("restart", "follower"))
+        self.assertEqual(self.functions(diagnosis)[:2], ["CheckPosition", "StoreSnapshot"])
         findings = json.loads(self.output(self.call("slow", "cycles", "--json")))["clusters"]
         self.assertEqual([one["verdict"] for one in findings], ["confirmed"])
 
     def test_nothing_to_diagnose(self):
         done = self.call("unsearched", "soak", "--diagnose")
-        self.assertEqual(done.returncode, 3)
+        self.assertEqual(done.returncode, 5)
         self.assertIn("no confirmed outage", done.stderr)
 
 
