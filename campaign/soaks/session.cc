@@ -201,6 +201,14 @@ class Session {
   // A search that ends at its first finding still diagnoses it, where that is quick.
   bool OwesDiagnosis() const { return MayDiagnose() && diagnoses_.HasAny(true); }
 
+  // A diagnosis must not use up the budget that the gate's verdict needs.
+  bool NeedsBudget() const {
+    const auto decides = [](const Wanted& one) { return one.plan.is_required || one.priority == Priority::kConfirm; };
+    return options_.budget_ns > 0 && MayStart() && std::ranges::any_of(setups_, [&](const SoakSetup& setup) {
+             return !unusable_.contains(setup) && std::ranges::any_of(agenda_.SearchIn(setup).wanted(), decides);
+           });
+  }
+
   // Returns whether there was an outage to diagnose. One that is not urgent waits until no trial is missing.
   bool DiagnoseNext(bool is_urgent, Executor& recorder, Lock& lock) {
     const bool has_room =
@@ -234,7 +242,7 @@ class Session {
     Executor& recorder = *executor;
     Lock lock(mutex_);
     while (MayStart() || OwesDiagnosis()) {
-      if (DiagnoseNext(true, recorder, lock)) continue;
+      if (!NeedsBudget() && DiagnoseNext(true, recorder, lock)) continue;
       if (!MayStart()) {
         changed_.wait_for(lock, std::chrono::milliseconds(100));
         continue;

@@ -34,13 +34,10 @@ std::string OverloadedNode(const Observed& failed, const Observed& twin, const C
 }
 
 // The load fails whenever a server is silent. So its own failures make a round only if the servers still answer.
-bool HasRound(const model::Trace& trace, const Repeat* marker, const Diagnosis& diagnosis) {
-  if (marker == nullptr) return false;
-  const model::Action& action = trace.actions[marker->action];
+bool HasRound(const model::Action& action, const Repeat& marker, const Diagnosis& diagnosis) {
   const bool is_silent = std::ranges::any_of(
       diagnosis.missing, [](const model::MissingActivity& one) { return one.step.kind == model::StepKind::kSend; });
-  return !is_silent ||
-         (IsFailure(action) ? action.node != model::kLoadNode : !InvolvesLoad(action) && marker->is_paced);
+  return !is_silent || (IsFailure(action) ? action.node != model::kLoadNode : !InvolvesLoad(action) && marker.is_paced);
 }
 
 void ForgetRound(Diagnosis& diagnosis) {
@@ -79,7 +76,7 @@ void CompareWithTwins(const Observed& failed, const Observed& twin, std::span<co
     std::tie(diagnosis.shape, diagnosis.node) = std::pair(Shape::kEnded, circumstances.ended);
   else if (!overloaded.empty() && !IsOneRecovery(failed.trace, marker, diagnosis))
     std::tie(diagnosis.shape, diagnosis.node) = std::pair(Shape::kOverloaded, overloaded);
-  else if (HasRound(failed.trace, marker, diagnosis))
+  else if (marker != nullptr && HasRound(failed.trace.actions[marker->action], *marker, diagnosis))
     std::tie(diagnosis.shape, diagnosis.node) = std::pair(Shape::kRepeats, failed.trace.actions[marker->action].node);
   else if (!queued.empty() || !diagnosis.missing.empty())
     std::tie(diagnosis.shape, diagnosis.node) =

@@ -26,8 +26,10 @@ std::vector<int64_t> GapsOf(const Occurrences& all) {
 int64_t TypicalGapNs(std::vector<int64_t> gaps) {
   std::ranges::sort(gaps);
   int64_t left_ns = std::ranges::fold_left(gaps, int64_t{0}, std::plus()) / 2;
-  for (const int64_t gap_ns : gaps)
-    if ((left_ns -= gap_ns) <= 0) return gap_ns;
+  for (const int64_t gap_ns : gaps) {
+    left_ns -= gap_ns;
+    if (left_ns <= 0) return gap_ns;
+  }
   return 0;
 }
 

@@ -87,7 +87,7 @@ static void AddStack(struct csnake_note* note) {
   void* addresses[CSNAKE_TRACE_FRAMES + kOwnFrames];
   const int depth = backtrace(addresses, CSNAKE_TRACE_FRAMES + kOwnFrames);
   struct dl_find_object own, found;
-  if (_dl_find_object(&page, &own) != 0) return;
+  if (_dl_find_object(program, &own) != 0) return;
   for (int i = 0; i < depth && note->depth < CSNAKE_TRACE_FRAMES && _dl_find_object(addresses[i], &found) == 0; ++i)
     if (found.dlfo_link_map != own.dlfo_link_map)
       note->frames[note->depth++] = (struct csnake_frame){

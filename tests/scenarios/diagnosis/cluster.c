@@ -55,14 +55,14 @@ static int OpenSocket(int port) {
   const int file = socket(AF_INET, SOCK_STREAM, 0);
   const struct sockaddr_in address = Loopback(port);
   if (file < 0) exit(1);
-  (void)connect(file, (const struct sockaddr*)&address, sizeof address);
+  if (connect(file, (const struct sockaddr*)&address, sizeof address) != 0) shutdown(file, SHUT_RDWR);
   return file;
 }
 
 static void InThread(void* (*work)(void*), int number) {
   pthread_t thread;
-  if (pthread_create(&thread, NULL, work, (void*)(intptr_t)number) != 0)
-    exit(1); /* NOLINT(performance-no-int-to-ptr) */
+  /* NOLINTNEXTLINE(performance-no-int-to-ptr): the pointer only carries the number. */
+  if (pthread_create(&thread, NULL, work, (void*)(intptr_t)number) != 0) exit(1);
   pthread_detach(thread);
 }
 

@@ -90,12 +90,13 @@ TEST(GoNames, FindsTheFunctionAroundAnOffset) {
 
 TEST(SocketTable, CountsTheBacklogOfAUnixListener) {
   const Descriptor listener(socket(AF_UNIX, SOCK_STREAM, 0));
+  const Descriptor first(socket(AF_UNIX, SOCK_STREAM, 0)), second(socket(AF_UNIX, SOCK_STREAM, 0));
+  if (!listener || !first || !second) FAIL() << "no socket can be made";
   sockaddr_un address{.sun_family = AF_UNIX, .sun_path = {}};
   socklen_t bytes = sizeof address;
   auto* const named = reinterpret_cast<sockaddr*>(&address);
   ASSERT_EQ(bind(*listener, named, sizeof address.sun_family), 0);  // The kernel chooses a name.
   ASSERT_EQ(getsockname(*listener, named, &bytes) + listen(*listener, 8), 0);
-  const Descriptor first(socket(AF_UNIX, SOCK_STREAM, 0)), second(socket(AF_UNIX, SOCK_STREAM, 0));
   ASSERT_EQ(connect(*first, named, bytes) + connect(*second, named, bytes), 0);
   struct stat status{};
   ASSERT_EQ(fstat(*listener, &status), 0);
