@@ -5,4 +5,4 @@ foreach(name campaigns contract diagnosis evidence keys lanes navigation page se
   set_tests_properties(web.${name} PROPERTIES LABELS web TIMEOUT 600
                        ENVIRONMENT "CSNAKE_WORLD=$<TARGET_FILE:explorer_world>;CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endforeach()
-set_tests_properties(web.campaigns web.keys web.page PROPERTIES LABELS slow)
+set_tests_properties(web.campaigns web.keys web.navigation web.page PROPERTIES LABELS slow)
