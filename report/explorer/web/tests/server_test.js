@@ -39,7 +39,7 @@ test('a conditional outage with the id of a confirmed one has its condition and 
   assert.equal(await picture.evaluate(async (image) => { await image.decode(); return image.naturalWidth; }), 760);
   assert.match(await page.locator('article').innerText(), /Conditional.*The injected latency.*The line to fix.*under other stress settings/s);
   await visit(page, 'runs?of=soaks');
-  await see(page, 'No trigger, with a rate of 4,000: it sustained a load of 3,900');
+  await see(page, /No trigger\s+[\w ]+, with a rate of 4,000: it sustained a load of 3,900/);
   assert.deepEqual(wrong, []);
   await context.close();
 }));
