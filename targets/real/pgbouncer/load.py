@@ -3,9 +3,10 @@
 from typing import Any
 
 import psycopg2  # type: ignore[import]
-from csnake_load import Load
+import csnake_load
 
-load = Load()
+csnake_load.HANGS_AFTER = 1_000_000  # The application has a fixed pool of threads, and replaces none that hangs.
+load = csnake_load.Load()
 
 
 def connect(port: int) -> Any:
