@@ -10,7 +10,7 @@ from pathlib import Path
 from workspace import (BIN, CONDITIONAL, CONFIRMED, HERE, PLAUSIBLE, csnake, documents, output, servers_project,
                        stored_project)
 
-WORDING = {"story", "explanation", "doubt", "note", "next", "table"}  # Sentences may improve.
+WORDING = {"story", "explanation", "doubt", "note", "next", "table", "sentences"}  # Sentences may improve.
 
 
 def differences(old, new, path="$"):
@@ -191,6 +191,14 @@ class Servers(Recorded):
         self.project = servers_project(self.project, "counter")
         self.assert_findings_table_and_trials_are_the_same()
         self.assertIn("tick may read the cycle counter", output(self.project, "report", "--md=-"))
+
+    def test_campaigns_without_and_with_diagnoses_are_the_same(self):
+        for name, *ids in (("undiagnosed", "c-5bfde1a7ad5e", "d-ebcba6f57605"),
+                           ("diagnosed", "c-3ad3623030bc", "d-1e1d71cd5b5b")):
+            with self.subTest(name):
+                self.project = servers_project(Path(self.enterContext(tempfile.TemporaryDirectory())), name)
+                self.assert_findings_table_and_trials_are_the_same()
+                self.assert_baseline_knows(*ids)
 
     def test_the_guard_slows_the_same_disk_in_a_new_build(self):
         for compiler, program in ("clang-22", "mirror"), (BIN / "csnake-cc", "hooked"):
