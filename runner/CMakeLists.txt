@@ -18,11 +18,13 @@ target_sources(csnake_runner PRIVATE system/added_loads.cc system/questions.cc s
 target_sources(csnake_runner PRIVATE system/server_folder.cc process/shared_memory.cc system/soak_activity.cc system/soak_signals.cc)
 target_sources(csnake_runner PRIVATE health/durations.cc system/folder_watch.cc system/kept_logs.cc health/signal_reader.cc health/metric_reader.cc)
 target_sources(csnake_runner PRIVATE intercept/keeper/raw_waits.cc process/output.cc process/suspensions.cc system/log_tally.cc system/open_files.cc)
-set(examine examine/connections.cc examine/go_names.cc examine/log_join.cc examine/sampler.cc examine/sockets.cc
-            examine/symbols.cc examine/tracer.cc system/examination.cc)
+set(examine examine/connections.cc examine/follower.cc examine/go_names.cc examine/log_join.cc examine/sampler.cc examine/sockets.cc
+            examine/symbols.cc examine/tracer.cc examine/unwinder.cc system/examination.cc)
 target_sources(csnake_runner PRIVATE ${examine})
 pkg_check_modules(LIBDW REQUIRED IMPORTED_TARGET libdw)
-target_link_libraries(csnake_runner PRIVATE PkgConfig::LIBDW)
+find_library(LIBIBERTY iberty REQUIRED)  # It demangles the names of C++ and Rust.
+set_source_files_properties(examine/symbols.cc PROPERTIES COMPILE_DEFINITIONS HAVE_DECL_BASENAME=1)
+target_link_libraries(csnake_runner PRIVATE PkgConfig::LIBDW ${LIBIBERTY})
 # Started for each run, so it has nothing to load.
 add_executable(csnake-supervisor process/descendants.cc process/followers.cc process/namespaces.cc process/supervisor.cc process/system_time.cc
                                  intercept/relay/join.cc intercept/relay/line.cc ../store/programs/elf_file.cc)
@@ -45,6 +47,7 @@ install(TARGETS csnake-scrape RUNTIME)
 add_dependencies(csnake_runner csnake-relay csnake-scrape csnake-supervisor csnake_activity csnake_simulated csnake_trace)
 csnake_batch(csnake_runner 8 tests/adapters/catch2.cc intercept/keeper/simulated_clock.cc tests/held/held_run.cc health/health_readers.cc health/numbers.cc system/questions.cc system/soak.cc system/verify.cc ${examine})
 
+include(intercept/preloaded.cmake)
 add_subdirectory(intercept/activity)
 add_subdirectory(intercept/clocks)
 add_subdirectory(intercept/relay)

@@ -1,9 +1,9 @@
 #include "runner/examine/symbols.h"
 
-#include <cxxabi.h>
 #include <dwarf.h>
 #include <elfutils/libdwfl.h>
 #include <gelf.h>
+#include <libiberty/demangle.h>
 
 #include <algorithm>
 #include <array>
@@ -28,26 +28,15 @@ bool BeginsWithAny(std::string_view text, std::initializer_list<std::string_view
   return std::ranges::any_of(beginnings, [&](std::string_view one) { return text.starts_with(one); });
 }
 
-// Without its parameters, and without the suffixes that optimisers and rustc add.
+// Without its parameters, and without the suffixes that optimisers add. Rust's older names look like those of C++, so
+// Rust comes first.
 std::string Demangled(std::string symbol) {
-  symbol.resize(std::min(symbol.size(), symbol.find('@')));
-  if (!symbol.starts_with("_Z")) {
-    for (const char* suffix : {".part.", ".isra.", ".constprop.", ".cold", ".lto_priv.", ".llvm."})
-      symbol.resize(std::min(symbol.size(), symbol.find(suffix)));
-    return symbol;
-  }
-  const std::unique_ptr<char, decltype(&std::free)> whole(
-      abi::__cxa_demangle(symbol.c_str(), nullptr, nullptr, nullptr), std::free);
-  if (!whole) return symbol;
-  std::string name = whole.get();
-  int depth = 0;
-  for (size_t at = name.rfind(')'); at != std::string::npos && at > 0; --at) {
-    depth += name[at] == ')' ? 1 : name[at] == '(' ? -1 : 0;
-    if (depth == 0) return name.substr(0, at);
-  }
-  constexpr size_t kRustHash = 19;  // "::h" and 16 digits.
-  const bool has_hash = name.size() > kRustHash && name.compare(name.size() - kRustHash, 3, "::h") == 0;
-  return has_hash ? name.substr(0, name.size() - kRustHash) : name;
+  for (const char* suffix : {"@", ".part.", ".isra.", ".constprop.", ".cold", ".lto_priv.", ".llvm."})
+    symbol.resize(std::min(symbol.size(), symbol.find(suffix)));
+  for (const auto demangle : {rust_demangle, cplus_demangle_v3})
+    if (const std::unique_ptr<char, decltype(&std::free)> name(demangle(symbol.c_str(), DMGL_NO_OPTS), std::free); name)
+      return name.get();
+  return symbol;
 }
 
 std::string NameOfScope(Dwarf_Die* scope) {
@@ -85,8 +74,10 @@ void AddScopes(Dwarf_Die* scope, Dwarf_Addr address, std::vector<Dwarf_Die>& fun
 bool IsOfCSnakeOrLanguage(const Frame& frame) {
   return BeginsWithAny(frame.module, {"libcsnake_", "libc.so", "libc-", "ld-linux", "libpthread", "libstdc++", "libc++",
                                       "libgcc_s", "[vdso"}) ||
-         BeginsWithAny(frame.function, {"csnake_", "__csnake", "std::", "core::", "alloc::", "<std::", "<core::",
-                                        "runtime.", "runtime/", "syscall.", "internal/"}) ||
+         BeginsWithAny(frame.function,
+                       {"csnake_",  "__csnake", "std::",    "core::",   "alloc::",  "<std::",    "<core::",
+                        "<alloc::", "__rust",   "runtime.", "runtime/", "syscall.", "internal/", "os.",
+                        "io.",      "bufio.",   "fmt.",     "log.",     "log/",     "sync."}) ||
          frame.function == "_start" || frame.file.contains("/instrument/hooks/") ||
          frame.file.contains("/include/c++/") || frame.file.contains("/bits/");
 }

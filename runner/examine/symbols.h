@@ -16,6 +16,8 @@ namespace csnake::runner {
 struct CodeAddress {
   std::string path;
   uint64_t offset = 0;
+
+  auto operator<=>(const CodeAddress&) const = default;
 };
 
 // "Python", "Java" and so on, for the interpreter or a library of a runtime whose native stacks name none of the user's

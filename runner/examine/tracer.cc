@@ -103,6 +103,8 @@ void Tracer::Look(int64_t now_ns) {
       limits_.insert("A node printed faster than CSnake could read, so some log lines are missing.");
   }
   ReadPage();
+  looked_ns_ = now_ns;
+  ReadFollowed();
   for (size_t i = 0; i < sources_.size(); ++i)
     for (std::string& text : lines[i]) {
       Noted line = sources_[i].join.Join({.at_ns = now_ns, .node = sources_[i].node, .text = std::move(text)});
@@ -128,6 +130,30 @@ void Tracer::ReadPage() {
         note.kind >= CSNAKE_STEP_LOG && note.kind <= CSNAKE_STEP_RECEIVE && note.depth <= CSNAKE_TRACE_FRAMES)
       Take(note);
   }
+}
+
+void Tracer::Follow(pid_t process, const std::string& node) {
+  followed_[process] = {node, std::make_unique<Follower>(process)};
+}
+
+void Tracer::EndFollowing() {
+  for (auto& [process, followed] : followed_) followed.follower->End();
+  ReadFollowed();
+  followed_.clear();
+}
+
+// Without servers the soak has one output.
+void Tracer::ReadFollowed() {
+  for (auto& [process, followed] : followed_)
+    for (OutputWrite& write : followed.follower->Take()) {
+      const auto source = std::ranges::find_if(
+          sources_, [&](const Source& one) { return one.node == followed.node || one.node.empty(); });
+      if (source == sources_.end() || stacks_.size() >= kStacksMax) continue;
+      const auto [number, is_new] = followed_stacks_.try_emplace(write.stack, stacks_.size());
+      if (is_new) stacks_.push_back(std::move(write.stack));
+      source->join.AddPiece(
+          {.at_ns = looked_ns_, .text = std::move(write.text), .process = process, .stack = number->second});
+    }
 }
 
 void Tracer::Take(const csnake_note& note) {

@@ -17,6 +17,7 @@
 
 #include "model/status.h"
 #include "model/trials/trace.h"
+#include "runner/examine/follower.h"
 #include "runner/examine/log_join.h"
 #include "runner/examine/symbols.h"
 #include "runner/process/process.h"
@@ -38,8 +39,11 @@ class Tracer {
   void GiveTo(const std::string& node, Command& command);
   // Before the output is freed.
   void Look(int64_t now_ns);
-  // All processes with their nodes. It adds the starts and exits that no process has noted.
+  // It adds the exits that no process has noted, and the starts of those of `nodes`.
   void NoteProcesses(const std::map<pid_t, std::string>& nodes, int64_t now_ns);
+  // Until EndFollowing(), the lines of this process get their stacks although it bypasses the library.
+  void Follow(pid_t process, const std::string& node);
+  void EndFollowing();
   void NoteListener(uint32_t port, const std::string& node) { owners_[port] = node; }
   void NoteLimit(std::string sentence) { limits_.insert(std::move(sentence)); }
   void NoteUnseen(const std::string& node, const std::string& why);  // `why` is a clause.
@@ -66,6 +70,10 @@ class Tracer {
     size_t start = 0;  // In `steps_`.
     bool has_ended = false;
   };
+  struct Followed {
+    std::string node;
+    std::unique_ptr<Follower> follower;
+  };
   // The lines of one template in one second.
   struct Flood {
     int64_t second = 0;
@@ -75,6 +83,7 @@ class Tracer {
 
   Tracer() = default;
   void ReadPage();
+  void ReadFollowed();
   void Take(const csnake_note& note);
   size_t StackOf(const csnake_note& note, const std::string& node);
   void AddLine(Noted line);
@@ -91,9 +100,12 @@ class Tracer {
   std::vector<Source> sources_;
   std::vector<Noted> steps_;
   std::map<pid_t, Life> lives_;
+  std::map<pid_t, Followed> followed_;
+  int64_t looked_ns_ = 0;
   std::map<std::pair<std::string, std::string>, Flood> floods_;
   std::map<uint32_t, std::string> owners_;
   std::map<std::string, size_t> stack_numbers_;  // By the bytes of their frames.
+  std::map<std::vector<CodeAddress>, size_t> followed_stacks_;
   std::vector<std::vector<CodeAddress>> stacks_ = {{}};
   Symbols symbols_;
   std::set<std::string> limits_;

@@ -17,6 +17,7 @@
 #include <iterator>
 #include <memory>
 #include <mutex>
+#include <set>
 #include <string_view>
 #include <system_error>
 #include <utility>
@@ -197,6 +198,18 @@ std::optional<HeldProcess> ProcessTree::Hold(pid_t pid) const {
   return std::nullopt;
 }
 
+bool ProcessTree::Signal(int number) {
+  constexpr int kRounds = 20;  // Of looking for processes that began while the others got the signal.
+  std::set<pid_t> reached;
+  for (int round = 0; round < kRounds; ++round) {
+    const size_t before = reached.size();
+    for (const pid_t pid : Find())
+      if (const auto held = Hold(pid); held && !reached.contains(pid) && held->Signal(number)) reached.insert(pid);
+    if (reached.size() == before) break;
+  }
+  return !reached.empty();
+}
+
 int64_t ProcessTree::CpuNs() {
   ForgetEnded();
   if (one_has_ended_)
@@ -220,6 +233,8 @@ void KillStrays(pid_t supervisor, const std::string& variable) {
     strays.back().AwaitEnd(100);
   }
 }
+
+int64_t CpuNsOf(pid_t pid) { return StatOf(pid).value_or(Stat()).cpu_ns; }
 
 pid_t ParentOf(pid_t pid) { return StatOf(pid).value_or(Stat{}).parent; }
 

@@ -49,6 +49,8 @@ class ProcessTree {
   std::vector<pid_t> FindRecent();  // The same as of half a second ago, or later.
   // Absent when no such process belongs to it (any more).
   std::optional<HeldProcess> Hold(pid_t pid) const;
+  // Also for those that begin meanwhile. False: none got it.
+  bool Signal(int number);
   // Of all that ever belonged to it. What began less than half a second ago may be missing.
   int64_t CpuNs();
   const std::vector<pid_t>& known() const { return known_; }  // As of the last Find().
@@ -70,7 +72,8 @@ class ProcessTree {
 // their environment, and the descendants of both. `supervisor` is a child of csnake that was not waited for.
 void KillStrays(pid_t supervisor, const std::string& variable);
 
-pid_t ParentOf(pid_t pid);  // 0 when there is no such process.
+pid_t ParentOf(pid_t pid);   // 0 when there is no such process.
+int64_t CpuNsOf(pid_t pid);  // With that of the children that it has waited for; 0 when it has ended.
 // Absolute path of what it runs, wherever that file is now; empty when it has ended.
 std::string ProgramOf(pid_t pid);
 // One word that tells the processes of a server apart: model::kMainProcess, or for one that its program has forked the

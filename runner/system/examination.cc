@@ -1,12 +1,7 @@
 #include "runner/system/examination.h"
 
-#include <fmt/format.h>
-#include <unistd.h>
-
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
-#include <sstream>
 
 #include "model/trials/node.h"
 #include "runner/examine/sampler.h"
@@ -25,16 +20,6 @@ using model::RemedyKind;
 
 constexpr int64_t kProcessesEveryNs = 1'000'000'000;
 constexpr int kSampledProcesses = 24;  // Of one node. A server may have one for each client.
-
-// The fields 14 to 17 of its stat: its own time and that of its ended children. The name before them may hold anything.
-int64_t TreeCpuNsOf(pid_t process) {
-  std::string line, field;
-  std::getline(std::ifstream(fmt::format("/proc/{}/stat", process)), line);
-  std::istringstream fields(line.substr(line.rfind(')') + 1));
-  int64_t ticks = 0;
-  for (int number = 3; number <= 17 && fields >> field; ++number) ticks += number >= 14 ? std::stoll(field) : 0;
-  return ticks * (1'000'000'000 / sysconf(_SC_CLK_TCK));
-}
 
 std::string WhyCallsAreUnseen(const std::string& program) {
   return WhyPastTheLibrary(program).empty() ? WhatItsFileForbids(program) : "it is written in Go";
@@ -61,8 +46,12 @@ std::map<pid_t, std::string> Examination::NodesOfProcesses() {
 
 const std::string& Examination::directory() const { return commands_.directory(); }
 
+// Listing all processes is dear. In simulated time each notes its own start, so the list is made by the real clock.
 void Examination::NoteProcesses() {
-  tracer_.NoteProcesses(NodesOfProcesses(), commands_.NowNs());
+  const auto now = std::chrono::steady_clock::now();
+  const bool lists = now >= list_due_;
+  if (lists) list_due_ = now + std::chrono::nanoseconds(kProcessesEveryNs / 2);
+  tracer_.NoteProcesses(lists ? NodesOfProcesses() : std::map<pid_t, std::string>(), commands_.NowNs());
   processes_due_ns_ = commands_.NowNs() + kProcessesEveryNs;
 }
 
@@ -78,9 +67,8 @@ model::Trace Examination::Read() {
 
 // The library tells where a connection leads also behind the relay and for Unix sockets. The kernel tells it for programs
 // that bypass the library.
-Examination::Links Examination::OpenLinks() {
-  const std::map<pid_t, std::string> nodes = NodesOfProcesses();
-  if (nodes.empty()) return {};
+Examination::Links Examination::OpenLinks(const std::map<pid_t, std::string>& nodes,
+                                          const std::map<uint64_t, SocketState>& table) {
   const pid_t any = nodes.begin()->first;
   std::map<uint64_t, uint64_t> ports = ListeningPorts(any);
   ports.merge(ListeningPorts(any, Transport::kUdp));
@@ -88,7 +76,7 @@ Examination::Links Examination::OpenLinks() {
     for (const uint64_t socket : SocketsOf(process))
       if (ports.contains(socket)) tracer_.NoteListener(static_cast<uint32_t>(ports.at(socket)), node);
   std::map<uint64_t, std::string> peers;
-  for (const auto& [socket, state] : SocketTableOf(any))
+  for (const auto& [socket, state] : table)
     if (state.is_stream && tracer_.owners().contains(state.peer_port))
       peers[socket] = tracer_.owners().at(state.peer_port);
   for (const auto& [link, sockets] : tracer_.OpenedSockets(IsRelayed()))
@@ -102,8 +90,9 @@ Examination::Links Examination::OpenLinks() {
 
 void Examination::SampleStacks(pid_t process, const std::string& node, model::NodeSample& sample) {
   std::vector<CodeAddress> program = {{ProgramOf(process)}};
-  if (programs_.insert({node, program.front().path}).second)
-    if (const std::string why = WhyCallsAreUnseen(program.front().path); !why.empty()) tracer_.NoteUnseen(node, why);
+  const auto [unseen, is_new] = why_unseen_.try_emplace(program.front().path);
+  if (is_new) unseen->second = WhyCallsAreUnseen(program.front().path);
+  if (!unseen->second.empty()) tracer_.NoteUnseen(node, unseen->second);
   if (program.front().path.ends_with("/java")) program.push_back({"libjvm.so"});
   if (!tracer_.IsNative(node, program)) return;
   const auto stacks = runner::SampleStacks(process);
@@ -111,18 +100,20 @@ void Examination::SampleStacks(pid_t process, const std::string& node, model::No
     return tracer_.NoteLimit("The stacks of " + node + " could not be sampled: " + stacks.error().message + ".");
   for (const std::vector<CodeAddress>& addresses : *stacks)
     if (tracer_.IsNative(node, addresses)) sample.threads.push_back(tracer_.symbols().Name(addresses));
+  if (!unseen->second.empty() && node != model::kLoadNode) tracer_.Follow(process, node);
 }
 
 model::InstanceSample Examination::Sample() {
   model::InstanceSample sample{.at_ns = commands_.NowNs()};
-  for (const auto& [link, sockets] : OpenLinks()) sample.links.insert(link);
+  EndSampling();  // A thread can have only one tracer.
   const std::map<pid_t, std::string> nodes = NodesOfProcesses();
   if (nodes.empty()) return sample;
   const std::map<uint64_t, SocketState> table = SocketTableOf(nodes.begin()->first);
+  for (const auto& [link, sockets] : OpenLinks(nodes, table)) sample.links.insert(link);
   std::map<std::string, std::set<uint64_t>> sockets;
   std::map<std::string, int> sampled;
   for (const auto& [process, node] : nodes) {
-    sample.nodes[node].cpu_ns += TreeCpuNsOf(process);
+    sample.nodes[node].cpu_ns += CpuNsOf(process);
     sockets[node].merge(SocketsOf(process));
     if (sampled[node]++ < kSampledProcesses) SampleStacks(process, node, sample.nodes[node]);
   }
@@ -136,9 +127,12 @@ model::InstanceSample Examination::Sample() {
   return sample;
 }
 
+void Examination::EndSampling() { tracer_.EndFollowing(); }
+
 model::Result<void> Examination::Reset(const model::Remedy& remedy) {
   int resets = 0;
-  Links links = OpenLinks();
+  const std::map<pid_t, std::string> nodes = NodesOfProcesses();
+  Links links = nodes.empty() ? Links() : OpenLinks(nodes, SocketTableOf(nodes.begin()->first));
   for (const auto& [process, sockets] : links[{remedy.node, remedy.peer}]) {
     const auto count = ResetSockets(process, sockets);
     if (!count) return std::unexpected(count.error());

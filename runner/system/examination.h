@@ -3,6 +3,7 @@
 
 #include <sys/types.h>
 
+#include <chrono>
 #include <cstdint>
 #include <map>
 #include <set>
@@ -19,6 +20,7 @@ class SoakCommands;
 class SoakLoad;
 class SoakServers;
 class Tracer;
+struct SocketState;
 
 // Threads: one at a time.
 class Examination {
@@ -30,7 +32,9 @@ class Examination {
   void Look();  // Before the output is freed.
   model::Trace Read();
   // It leaves `signals` empty. Simulated time stands meanwhile. Call it only after the instance's verdict.
+  // Programs that bypass the trace library are followed from then on, until EndSampling().
   model::InstanceSample Sample();
+  void EndSampling();
   std::map<pid_t, std::string> NodesOfProcesses();
   const std::string& directory() const;  // Of the run.
 
@@ -44,7 +48,7 @@ class Examination {
 
   void NoteProcesses();
   void SampleStacks(pid_t process, const std::string& node, model::NodeSample& sample);
-  Links OpenLinks();
+  Links OpenLinks(const std::map<pid_t, std::string>& nodes, const std::map<uint64_t, SocketState>& table);
   model::Result<void> Reset(const model::Remedy& remedy);
   bool IsRelayed() const;
 
@@ -54,7 +58,8 @@ class Examination {
   SoakLoad& load_;
   ProcessTree& system_;
   int64_t processes_due_ns_ = 0;
-  std::set<std::pair<std::string, std::string>> programs_;  // That were sampled, with their nodes.
+  std::chrono::steady_clock::time_point list_due_;
+  std::map<std::string, std::string> why_unseen_;  // By each program that was sampled. Empty: its calls are seen.
 };
 
 }  // namespace csnake::runner

@@ -31,19 +31,14 @@ void SoakLoad::End() {
   process_.reset();
 }
 
-void SoakLoad::Signal(int number) {
-  for (const pid_t pid : own_.Find())
-    if (const auto held = own_.Hold(pid)) held->Signal(number);
-}
-
 void SoakLoad::Pause() {
   is_paused_ = true;
-  Signal(SIGSTOP);
+  own_.Signal(SIGSTOP);
 }
 
 void SoakLoad::Continue() {
   is_paused_ = false;
-  Signal(SIGCONT);
+  own_.Signal(SIGCONT);
 }
 
 Result<void> SoakLoad::Start() {

@@ -39,7 +39,6 @@ class SoakLoad {
   }
 
  private:
-  void Signal(int number);
   model::Result<void> NoteEnd(const model::Result<Exit>& exit, const SoakState& state);
 
   Command command_;

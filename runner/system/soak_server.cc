@@ -28,7 +28,6 @@ using model::Result;
 // The command of `ready` rests for as long as it ran, or for a share of the wait so far, within these bounds.
 constexpr int64_t kShareOfWait = 8, kRestMinNs = 50'000'000, kRestMaxNs = 1'000'000'000;
 constexpr size_t kHeardMax = 4 << 10;  // Room for the escape sequences within an awaited text.
-constexpr int kSignalRounds = 20;      // Of looking for processes that began while the others got the signal.
 constexpr int64_t kForGood = INT64_MAX;
 constexpr int64_t kRestartNs = 1'000'000'000;  // A service manager waits too, or a crash loop would take a whole core.
 
@@ -98,14 +97,7 @@ void SoakServer::AwaitEnd() {
 
 bool SoakServer::Signal(int number) {
   if (number == SIGKILL) away_until_ns_ = kForGood;
-  std::set<pid_t> reached;
-  for (int round = 0; round < kSignalRounds; ++round) {
-    const size_t before = reached.size();
-    for (const pid_t pid : own_.Find())
-      if (const auto held = own_.Hold(pid); held && !reached.contains(pid) && held->Signal(number)) reached.insert(pid);
-    if (reached.size() == before) break;
-  }
-  return !reached.empty();
+  return own_.Signal(number);
 }
 
 void SoakServer::Advance() {

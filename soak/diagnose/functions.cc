@@ -47,7 +47,8 @@ bool IsWrapperOf(StepKind kind, const Frame& frame) {
       frame.module.starts_with("libgnutls"))
     return true;
   if (kind == StepKind::kLog)
-    return HasWord(frame, {"log", "vlog", "logger", "print", "printf", "vprintf", "fprintf", "vfprintf", "syslog"});
+    return HasWord(frame, {"log", "vlog", "logger", "print", "printf", "vprintf", "fprintf", "vfprintf", "syslog",
+                           "logf", "debugf", "infof", "noticef", "warnf", "warningf", "errorf", "fatalf"});
   if (kind == StepKind::kClose || kind == StepKind::kClosed)
     return frame.function.contains("::~") ||
            HasWord(frame, {"close", "shutdown", "free", "destroy", "delete", "unlink"});

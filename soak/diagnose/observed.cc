@@ -12,6 +12,19 @@ using model::Action;
 using model::Occurrence;
 using model::StepKind;
 
+namespace {
+
+// Not each occurrence is unwound: the library leaves out frequent ones, and other programs are followed only at the end.
+size_t StackOf(const model::Trace& trace, const Occurrence& occurrence) {
+  const auto is_unwound = [&](const Occurrence& one) { return one.action == occurrence.action && one.stack != 0; };
+  const std::span before(trace.occurrences.data(), &occurrence + 1);
+  if (const auto last = std::ranges::find_last_if(before, is_unwound); !last.empty()) return last.front().stack;
+  const auto later = std::ranges::find_if(trace.occurrences, is_unwound);
+  return later == trace.occurrences.end() ? 0 : later->stack;
+}
+
+}  // namespace
+
 std::span<const Occurrence> Observed::In(Period period) const {
   const auto begin = std::ranges::lower_bound(trace.occurrences, period.begin_ns, {}, &Occurrence::at_ns);
   return {begin, std::ranges::lower_bound(begin, trace.occurrences.end(), period.end_ns, {}, &Occurrence::at_ns)};
@@ -52,9 +65,6 @@ std::map<Action, double> RatesIn(const Observed& instance, Period period) {
 
 model::Step StepOf(const model::Trace& trace, const Occurrence& occurrence, int64_t begin_ns) {
   const Action& action = trace.ActionOf(occurrence);
-  const Occurrence* unwound = &occurrence;
-  while (unwound != trace.occurrences.data() && (unwound->action != occurrence.action || unwound->stack == 0))
-    --unwound;
   return {.kind = action.kind,
           .node = action.node,
           .peer = action.peer,
@@ -65,7 +75,7 @@ model::Step StepOf(const model::Trace& trace, const Occurrence& occurrence, int6
           .received = occurrence.received,
           .times = occurrence.times,
           .lines = occurrence.line.empty() ? std::vector<std::string>() : std::vector{occurrence.line},
-          .stack = trace.stacks[unwound->action == occurrence.action ? unwound->stack : 0]};
+          .stack = trace.stacks[StackOf(trace, occurrence)]};
 }
 
 }  // namespace csnake::soak

@@ -72,7 +72,9 @@ Result<std::vector<model::InstanceSample>> Instance::Sample(int64_t length_ns) {
     for (const auto& [signal, value] : std::views::zip(started_->soak->signals, state().signals))
       if (value) sample.signals[signal.name] = *value;
   }
-  return samples;
+  const auto good = Wait(begin_ns + length_ns - now_ns());
+  examination().EndSampling();
+  return good.transform([&] { return std::move(samples); });
 }
 
 // A backlog shows as processor time, as the use of a slowed device, or as answers to clients that have gone.

@@ -2,14 +2,19 @@
 #include <gtest/gtest.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/un.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
+#include <csignal>
+#include <cstdio>
 #include <cstring>
 #include <string>
 #include <vector>
 
 #include "runner/examine/connections.h"
+#include "runner/examine/follower.h"
 #include "runner/examine/go_names.h"
 #include "runner/examine/log_join.h"
 #include "runner/examine/sockets.h"
@@ -101,6 +106,32 @@ TEST(SocketTable, CountsTheBacklogOfAUnixListener) {
   struct stat status{};
   ASSERT_EQ(fstat(*listener, &status), 0);
   EXPECT_EQ(SocketTableOf(getpid()).at(status.st_ino).waiting, 2U);
+}
+
+[[gnu::noinline]] void KeepComplaining() {
+  while (syscall(SYS_write, STDERR_FILENO, "the lease is over\n", 18) > 0) usleep(1000);
+}
+
+TEST(Follower, TakesTheStackOfAWriteThatBypassesTheLibraryAndLetsTheProcessGoOn) {
+  const pid_t child = fork();
+  ASSERT_GE(child, 0);
+  if (child == 0) {
+    if (std::freopen("/dev/null", "w", stderr) != nullptr) KeepComplaining();
+    _exit(1);
+  }
+  std::vector<OutputWrite> writes;
+  {
+    Follower follower(child);
+    for (int looks = 0; writes.empty() && looks < 3000; ++looks, usleep(10'000)) writes = follower.Take();
+  }
+  kill(child, SIGTERM);
+  int status = 0;
+  ASSERT_EQ(waitpid(child, &status, 0), child);
+  EXPECT_EQ(WTERMSIG(status), SIGTERM);
+  ASSERT_FALSE(writes.empty());
+  EXPECT_EQ(writes.front().text, "the lease is over\n");
+  EXPECT_EQ(Symbols().Name(writes.front().stack).stack.at(0).function,
+            "csnake::runner::(anonymous namespace)::KeepComplaining");
 }
 
 TEST(Symbols, NamesThePackageWithDebugFilesOnlyForAPackagedProgram) {
