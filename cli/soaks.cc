@@ -17,6 +17,7 @@
 #include "report/text/condition.h"
 #include "report/text/diagnosis.h"
 #include "report/text/headroom.h"
+#include "report/text/judgement.h"
 #include "report/text/log_text.h"
 #include "report/text/outage.h"
 #include "report/text/story.h"
@@ -108,6 +109,14 @@ std::string CountsOf(const soak::Report& report) {
   return text + ".\n";
 }
 
+// Only a permanent failure of the soak as configured has an id.
+std::string HowToRepeat(const model::Catalogue& catalogue, const model::Damage& damage) {
+  model::Findings alone;
+  alone.damage = {damage};
+  const std::vector<gate::Story> stories = gate::StoriesOf(catalogue, alone, report::kWording);
+  return stories.empty() ? "" : "    to see it again: csnake repro " + stories.front().id + "\n";
+}
+
 }  // namespace
 
 std::string DamageText(const model::Catalogue& catalogue, std::span<const model::Damage> all) {
@@ -116,7 +125,8 @@ std::string DamageText(const model::Catalogue& catalogue, std::span<const model:
   for (const model::Damage& damage : all.first(std::min(kListed, all.size()))) {
     // No command shows a permanent failure by itself, so all of its diagnosis stands here.
     if (damage.diagnosis) {
-      text += report::TerminalText(report::DiagnosedOf(catalogue, damage), false, "  ") + "\n";
+      text += report::TerminalText(report::DiagnosedOf(catalogue, damage), false, "  ") +
+              HowToRepeat(catalogue, damage) + "\n";
       continue;
     }
     text +=
@@ -132,6 +142,7 @@ std::string DamageText(const model::Catalogue& catalogue, std::span<const model:
       text += "    does not happen without: " + report::Describe(catalogue, damage.prevented_by.front().fault) + "\n";
     if (!damage.persists.empty() && model::IsError(damage.persists.front().kind))
       text += "    keeps occurring: " + report::Describe(catalogue, damage.persists.front()) + "\n";
+    text += HowToRepeat(catalogue, damage);
   }
   if (all.size() > kListed) text += fmt::format("  and {} more\n", all.size() - kListed);
   if (const auto open = std::ranges::count(all, nullptr, &model::Damage::diagnosis); open > 0)

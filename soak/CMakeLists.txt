@@ -19,5 +19,5 @@ target_sources(csnake_soak PRIVATE run/repeated_lines.cc search/clock_check.cc)
 set(diagnose diagnose/cases.cc diagnose/compare.cc diagnose/functions.cc diagnose/observed.cc diagnose/overload.cc
              diagnose/remedies.cc diagnose/repeats.cc diagnose/rounds.cc diagnose/waits.cc)
 target_sources(csnake_soak PRIVATE ${diagnose})
-target_sources(csnake_soak PRIVATE run/diagnoser.cc run/experiments.cc run/hold.cc run/instance.cc run/laboratory.cc run/recording.cc)
+target_sources(csnake_soak PRIVATE run/diagnoser.cc run/experiments.cc run/left_running.cc run/instance.cc run/laboratory.cc run/recording.cc)
 csnake_batch(csnake_soak 6 untried.cc ${judge} ${diagnose} run/diagnoser.cc run/experiments.cc run/instance.cc)

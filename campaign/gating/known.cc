@@ -108,6 +108,21 @@ Result<Now> ReadNow(const store::Campaign& campaign, const config::Config& confi
   return now;
 }
 
+Result<size_t> FindStory(const Now& now, const std::string& prefix) {
+  if (!prefix.starts_with("d-")) return FindFinding(now.analysis, prefix);
+  std::optional<size_t> found;
+  const auto fits = [&](const std::string& id) { return id.starts_with(prefix); };
+  for (size_t i = 0; i < now.stories.size(); ++i) {
+    if (!fits(now.stories[i].id) && std::ranges::none_of(now.stories[i].former_ids, fits)) continue;
+    if (found && now.stories[*found].id != now.stories[i].id)
+      return Fail(Code::kInvalidArgument,
+                  "several ids of permanent failures begin with `" + prefix + "`: give more of the id");
+    if (!found) found = i;
+  }
+  if (found) return *found;
+  return Fail(Code::kNotFound, "no id of a permanent failure begins with `" + prefix + "`; `csnake gate` lists them");
+}
+
 std::set<model::Fault> OrdinaryOf(const Analysis& analysis, const model::SoakSetup& setup) {
   std::set<model::Fault> ordinary = soak::BackgroundOf(soak::TrialsOf(analysis.soak_trials, setup)).failures;
   ordinary.merge(soak::BackgroundOf(soak::TrialsOf(analysis.soak_trials, AsConfigured(setup))).failures);

@@ -26,6 +26,9 @@ struct Now {
 //         kNothingToTest  nothing was tried; those of the analysis.
 model::Result<Now> ReadNow(const store::Campaign& campaign, const config::Config& config, const gate::Wording& wording);
 
+// The index in `now.stories` of the finding or permanent failure whose id begins so. Errors: kNotFound, kInvalidArgument.
+model::Result<size_t> FindStory(const Now& now, const std::string& prefix);
+
 // The failures that the stored controls of a setup, or of its soak as configured, have in good health. A repeat has too
 // few controls to learn them.
 std::set<model::Fault> OrdinaryOf(const Analysis& analysis, const model::SoakSetup& setup);

@@ -56,22 +56,6 @@ Result<Project> Open(const Globals& globals, Use use) {
   return Project{*std::move(config), *std::move(now), *std::move(known), *std::move(lock)};
 }
 
-// The index of the story of a finding or of damage.
-Result<size_t> FindStory(const campaign::Now& now, const std::string& prefix) {
-  if (!prefix.starts_with("d-")) return campaign::FindFinding(now.analysis, prefix);
-  std::optional<size_t> found;
-  const auto fits = [&](const std::string& id) { return id.starts_with(prefix); };
-  for (size_t i = 0; i < now.stories.size(); ++i) {
-    if (!fits(now.stories[i].id) && std::ranges::none_of(now.stories[i].former_ids, fits)) continue;
-    if (found && now.stories[*found].id != now.stories[i].id)
-      return Fail(Code::kInvalidArgument,
-                  "several ids of permanent failures begin with `" + prefix + "`: give more of the id");
-    if (!found) found = i;
-  }
-  if (found) return *found;
-  return Fail(Code::kNotFound, "no id of a permanent failure begins with `" + prefix + "`; `csnake gate` lists them");
-}
-
 size_t CountDamage(const gate::Baseline& baseline) {
   return static_cast<size_t>(std::ranges::count(baseline.stories, true, &gate::Story::damage));
 }
@@ -174,7 +158,7 @@ class BaselineCommand final : public Command {
     const gate::Baseline& before = project.known.baseline;
     if (action_ == "prune") return gate::Prune(before, project.now.stories, project.now.tried);
     if (action_ != "accept") return gate::Update(before, project.now.stories, project.now.tried);
-    const auto story = FindStory(project.now, finding_);
+    const auto story = campaign::FindStory(project.now, finding_);
     if (!story) return std::unexpected(story.error());
     return gate::Accept(before, project.now.stories[*story], project.now.stories);
   }
@@ -232,7 +216,7 @@ class TriageCommand final : public Command {
                   "say what you decided: csnake triage set FP false-positive, expected or accepted");
     const auto project = Open(globals, Use::kWrite);
     if (!project) return std::unexpected(project.error());
-    const auto index = FindStory(project->now, finding_);
+    const auto index = campaign::FindStory(project->now, finding_);
     if (!index) return std::unexpected(index.error());
     const gate::Story& story = project->now.stories[*index];
     decision_.state = *state;

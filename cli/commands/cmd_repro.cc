@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <cstdlib>
 #include <utility>
 
@@ -12,6 +13,7 @@
 #include "cli/terminal/interrupt.h"
 #include "report/bundle/bundle.h"
 #include "report/text/condition.h"
+#include "report/text/judgement.h"
 #include "report/text/log_text.h"
 #include "report/text/outage.h"
 #include "report/text/story.h"
@@ -19,7 +21,7 @@
 #include "report/text/trials.h"
 #include "runner/process/run_directories.h"
 #include "runner/tests/repro.h"
-#include "soak/run/hold.h"
+#include "soak/run/left_running.h"
 #include "soak/run/real_world.h"
 
 namespace csnake::cli {
@@ -29,7 +31,7 @@ class ReproCommand final : public Command {
  public:
   const char* name() const override { return "repro"; }
   const char* help() const override {
-    return "Reproduce a finding: the soak trial of a confirmed or conditional one, or the exact commands of its "
+    return "Reproduce a finding: the soak trial of an outage or a permanent failure, or the exact commands of its "
            "experiments";
   }
   const char* example() const override { return "csnake repro a3f1/0 --times 5"; }
@@ -67,6 +69,7 @@ class ReproCommand final : public Command {
     if (!config) return Report(config.error());
     const auto campaign = store::Campaign::Open(config->root, store::OpenMode::kRead);
     if (!campaign) return Report(campaign.error());
+    if (finding_.starts_with("d-")) return AgainOfDamage(*config, **campaign);
     const auto analysis = campaign::Analyze(**campaign, *config, {});
     if (!analysis) return Report(analysis.error());
     const auto cycle = campaign::FindCycle(*analysis, finding_.substr(0, slash));
@@ -80,8 +83,12 @@ class ReproCommand final : public Command {
       return kPass;
     }
     for (const model::Cluster& cluster : analysis->findings.clusters)
-      if (edge < 0 && cluster.confirmation && &analysis->findings.cycles[cluster.cycles.front()] == *cycle)
-        return Again(*config, *analysis, analysis->findings.confirmations[*cluster.confirmation]);
+      if (edge < 0 && cluster.confirmation && &analysis->findings.cycles[cluster.cycles.front()] == *cycle) {
+        const model::Confirmation& outage = analysis->findings.confirmations[*cluster.confirmation];
+        return Again(
+            *config, *analysis,
+            {.setup = outage.setup, .trigger = outage.trigger, .health = outage.health, .clock = outage.clock});
+      }
     if (hold_)
       return Report({model::Code::kInvalidArgument, "--hold takes a finding that a soak has shown, without /EDGE"});
     if (clock_ == "simulated")
@@ -102,20 +109,35 @@ class ReproCommand final : public Command {
   }
 
  private:
-  // A confirmed or conditional outage: the system is started under its condition, triggered and watched.
-  int Again(const config::Config& config, const campaign::Analysis& analysis, const model::Confirmation& outage) {
+  int AgainOfDamage(const config::Config& config, const store::Campaign& campaign) {
+    if (!bundle_.empty() || finding_.contains('/'))
+      return Report({model::Code::kInvalidArgument, "a permanent failure has no edges and no bundle"});
+    const auto now = campaign::ReadNow(campaign, config, report::kWording);
+    if (!now) return Report(now.error());
+    const auto story = campaign::FindStory(*now, finding_);
+    if (!story) return Report(story.error());
+    const model::Damage damage =
+        gate::DamageOf(now->analysis.findings)[*story - now->analysis.findings.clusters.size()];
+    const auto shown = std::ranges::find_if(now->analysis.soak_trials, [&](const model::Trial& one) {
+      return one.setup == damage.setup && soak::SameTrigger(one.trigger, damage.trigger) &&
+             (one.outcome == model::Outcome::kDown || one.outcome == model::Outcome::kStayed);
+    });
+    if (shown == now->analysis.soak_trials.end())
+      return Report({model::Code::kNotFound, "no stored trial shows this permanent failure"});
+    return Again(config, now->analysis, *shown);
+  }
+
+  // An outage or a permanent failure: the system is started under its condition, triggered and watched.
+  int Again(const config::Config& config, const campaign::Analysis& analysis, model::Trial outage) {
     const auto name = [&](const model::Fault& fault) { return report::Describe(analysis.catalogue, fault); };
     Print(fmt::format("# {}: {}\n", report::OneLine(report::NameOf(analysis.catalogue, outage.setup)),
                       report::OneLine(report::NameOf(outage.trigger, name))));
     CatchInterrupts();
     soak::Sites sites(config.root, {.targets = {}, .catalogue = analysis.catalogue, .across = {}, .binaries = {}});
-    const model::Clock clock =
-        soak::ClockToRepeat(config, clock_ == "simulated" ? model::Clock::kSimulated : outage.clock);
-    if (hold_)
-      return Hold(config, sites,
-                  {.setup = outage.setup, .trigger = outage.trigger, .health = outage.health, .clock = clock});
+    outage.clock = soak::ClockToRepeat(config, clock_ == "simulated" ? model::Clock::kSimulated : outage.clock);
+    if (hold_) return Hold(config, sites, outage);
     const auto make =
-        soak::TrialMaker(config, sites, clock, Interrupted(), campaign::OrdinaryOf(analysis, outage.setup));
+        soak::TrialMaker(config, sites, outage.clock, Interrupted(), campaign::OrdinaryOf(analysis, outage.setup));
     if (!make) return Report(make.error());
     for (int i = 0; i < times_; ++i) {
       const auto trial = (*make)({outage.setup, outage.trigger, model::TrialRole::kConfirm});
@@ -134,12 +156,14 @@ class ReproCommand final : public Command {
   }
 
   static int Hold(const config::Config& config, soak::Sites& sites, const model::Trial& shown) {
-    const auto held = soak::HoldFailed(config, sites, shown, Interrupted(), [](const soak::HeldInstance& instance) {
-      Print("# The instance is down, and runs until Ctrl-C. Its output and data are in " + instance.directory + "\n");
-      for (const auto& [process, node] : instance.nodes)
-        Print(fmt::format("gdb -p {}  # {}\n", process, report::OneLine(node)));
-      std::fflush(stdout);
-    });
+    const auto held =
+        soak::LeaveRunning(config, sites, shown, Interrupted(), [](const soak::RunningInstance& instance) {
+          Print("# The instance is down, and runs until Ctrl-C. Its output and data are in " + instance.directory +
+                "\n");
+          for (const auto& [process, node] : instance.nodes)
+            Print(fmt::format("gdb -p {}  # {}\n", process, report::OneLine(node)));
+          std::fflush(stdout);
+        });
     return held ? kPass : Report(held.error());
   }
 

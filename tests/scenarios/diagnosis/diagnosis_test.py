@@ -1,6 +1,7 @@
 """Each planted flaw of cluster.c gets its shape, its node, its failing step, its function and its cure."""
 import json
 import os
+import re
 import shutil
 import signal
 import subprocess
@@ -13,8 +14,16 @@ CSNAKE = os.environ["CSNAKE_BIN"] + "/csnake"
 SOURCE = Path(__file__).with_name("cluster.c")
 
 
+# Each builds the same flawed server. Go's has no symbols, and the two of Rust mangle their names differently.
+BUILDS = {"go": ["go", "build", "-ldflags=-s -w", "-o", "lease", SOURCE.with_name("lease.go")],
+          "rust": ["rustc", "-g", SOURCE.with_name("lease.rs")],
+          "rust-v0": ["rustc", "-C", "symbol-mangling-version=v0", SOURCE.with_name("lease.rs")]}
+
+
 def soak_of(flaw):
-    if flaw == "overload":
+    if flaw in BUILDS:
+        servers = [{"name": "holder", "run": ["./lease", "{port:holder}"]}]
+    elif flaw == "overload":
         servers = [{"name": "worker", "run": ["./cluster", "worker", "{port:worker}"]}]
     else:
         servers = [{"name": "leader", "run": ["./cluster", "leader", "{port:leader}"]},
@@ -40,6 +49,8 @@ class Searches(unittest.TestCase):
             (cls.root / flaw).mkdir()
             shutil.copy(SOURCE, cls.root / flaw)
             subprocess.run(["cc", "-g", "-pthread", "cluster.c", "-o", "cluster"], cwd=cls.root / flaw, check=True)
+            if flaw in BUILDS:
+                subprocess.run(BUILDS[flaw], cwd=cls.root / flaw, check=True)
             (cls.root / flaw / "csnake.yml").write_text(json.dumps({"version": 1, "soaks": [soak_of(flaw)]}))
         with ThreadPoolExecutor(len(cls.flaws)) as pool:
             cls.searches = {flaw: pool.submit(cls.call, flaw, "soak", "--json", *cls.options) for flaw in cls.flaws}
@@ -71,6 +82,18 @@ class Searches(unittest.TestCase):
     def functions(diagnosis):
         return [one["stack"][0]["function"] for one in diagnosis["functions"]]
 
+    def check_hold(self, flaw, finding):
+        with subprocess.Popen([CSNAKE, "repro", finding, "--hold"], cwd=self.root / flaw, stdout=subprocess.PIPE,
+                              text=True) as held:
+            try:
+                line = next(one for one in held.stdout if one.endswith("# follower\n"))
+                process = Path("/proc", line.split()[2])
+                self.assertIn(b"follower", (process / "cmdline").read_bytes())
+            finally:
+                held.send_signal(signal.SIGINT)
+        self.assertEqual(held.returncode, 0)
+        self.assertFalse(process.exists())
+
 
 class Shapes(Searches):
     """These outages need no stress, so each is also confirmed in real time."""
@@ -96,19 +119,7 @@ class Shapes(Searches):
         again = json.loads(self.csnake("soak", "--diagnose", "--json"))["confirmed"][0]["diagnosis"]
         self.check(again, "repeats", "leader", ("restart", "follower"))
         self.assertEqual(json.loads(self.csnake("cycles", "--json"))["clusters"][0]["id"], finding)
-        self.check_hold(finding)
-
-    def check_hold(self, finding):
-        with subprocess.Popen([CSNAKE, "repro", finding, "--hold"], cwd=self.root / "memory", stdout=subprocess.PIPE,
-                              text=True) as held:
-            try:
-                line = next(one for one in held.stdout if one.endswith("# follower\n"))
-                process = Path("/proc", line.split()[2])
-                self.assertIn(b"follower", (process / "cmdline").read_bytes())
-            finally:
-                held.send_signal(signal.SIGINT)
-        self.assertEqual(held.returncode, 0)
-        self.assertFalse(process.exists())
+        self.check_hold("memory", finding)
 
     def test_a_round_with_its_state_in_a_file(self):
         self.check(self.diagnose("file"), "repeats", "leader", ("empty", "follower"))
@@ -118,6 +129,9 @@ class Shapes(Searches):
         self.check(diagnosis, "waits", "follower", ("restart", "follower"))
         self.assertEqual(self.functions(diagnosis)[0], "ForgetLeader")
         self.assertEqual(diagnosis["failing"][-1]["text"], "lost the leader")
+        failure, = re.findall(r"csnake repro (d-\w+)", self.output(self.call("deadlock", "cycles")))
+        self.assertIn("did not recover", self.output(self.call("deadlock", "repro", failure)))
+        self.check_hold("deadlock", failure)
 
     def test_a_silent_connection(self):
         diagnosis = self.diagnose("connection")
@@ -136,6 +150,18 @@ class Shapes(Searches):
         self.assertEqual(diagnosis["queue"]["kind"], "backlog")
         self.assertIn("RenderPage", self.functions(diagnosis)[:1])
         self.assertIn([one["kind"] for one in diagnosis["remedies"] if one["is_cure"]], (["pause_load"], ["stop_load"]))
+
+
+class Languages(Searches):
+    flaws = tuple(BUILDS)
+    options = Shapes.options
+
+    def test_the_function_that_logs_the_failure_is_named_first(self):
+        for language, function in ("go", "main.renewLease"), ("rust", "lease::renew_lease"), ("rust-v0", "lease::renew_lease"):
+            with self.subTest(language):
+                diagnosis = self.diagnose(language)
+                self.check(diagnosis, "repeats", "holder", ("restart", "holder"))
+                self.assertEqual(self.functions(diagnosis)[0], function)
 
 
 class UnderStress(Searches):

@@ -1,4 +1,4 @@
-#include "soak/run/hold.h"
+#include "soak/run/left_running.h"
 
 #include <chrono>
 #include <thread>
@@ -8,8 +8,9 @@
 
 namespace csnake::soak {
 
-model::Result<void> HoldFailed(const config::Config& config, Sites& sites, const model::Trial& shown,
-                               const std::atomic<int>& stop, const std::function<void(const HeldInstance&)>& is_down) {
+model::Result<void> LeaveRunning(const config::Config& config, Sites& sites, const model::Trial& shown,
+                                 const std::atomic<int>& stop,
+                                 const std::function<void(const RunningInstance&)>& is_down) {
   auto directories = runner::RunDirectories::Make();
   if (!directories) return std::unexpected(directories.error());
   const World world = RealWorld(config, sites, **directories, stop, true);
