@@ -58,6 +58,20 @@ void Attach(std::span<const Diagnosis> diagnoses, model::Confirmation& outage) {
 
 }  // namespace
 
+// Work that keeps failing at full health is an outage only where it is this one.
+bool IsBack(const Case& outage, const Trial& verdict) {
+  return verdict.outcome == model::Outcome::kRecovered ||
+         (verdict.outcome == model::Outcome::kSuspected &&
+          (HasLostHealth(outage.shown) || outage.shown.outcome == model::Outcome::kDown));
+}
+
+std::optional<bool> WasDownAt(const Case& outage, const Trial& trial, int64_t first_ns, int64_t last_ns) {
+  if (IsBack(outage, trial))
+    return trial.recovery_ns > first_ns ? std::optional(trial.recovery_ns > last_ns) : std::nullopt;
+  const bool is_down = model::Persists(trial.outcome) || trial.outcome == model::Outcome::kDown;
+  return is_down && trial.watched_ns >= last_ns ? std::optional(true) : std::nullopt;
+}
+
 std::vector<Case> UndiagnosedIn(const Table& table, std::span<const Distinct> outages,
                                 std::span<const Diagnosis> diagnoses) {
   std::vector<Case> cases;

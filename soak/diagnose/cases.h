@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -20,6 +21,13 @@ struct Case {
       0;  // The longest shorter trigger from which the instance recovered each time; 0: none is known.
   bool is_variant = false;  // The search takes it for the same as another outage.
 };
+
+// Whether an instance with this verdict is free of the outage.
+bool IsBack(const Case& outage, const model::Trial& verdict);
+
+// Whether a trial that was down at `first_ns` after its trigger was still down at `last_ns`.
+// Absent: it had recovered before, was not observed for so long, or has no verdict.
+std::optional<bool> WasDownAt(const Case& outage, const model::Trial& trial, int64_t first_ns, int64_t last_ns);
 
 // The confirmed outages and permanent failures whose ablations are made, and that have no complete one of `diagnoses`.
 // Those that lead a finding come first.

@@ -137,7 +137,7 @@ class Diagnosing {
       if (failed_) failed_->LiftStress();
     }
     const int64_t untreated_ns = down_.watch.LengthNs();
-    const auto cured = FindCure(laboratory_, std::move(failed_), untreated_ns, diagnosis_);
+    const auto cured = FindCure(laboratory_, std::move(failed_), untreated_ns, in_parallel_, diagnosis_);
     std::vector<Recovery> recoveries;
     if (cured && *cured) recoveries.push_back({model::Twin::kCured, &(*cured)->instance, (*cured)->period});
     Compare(std::move(recoveries));

@@ -1,8 +1,13 @@
 #include "soak/run/experiments.h"
 
 #include <algorithm>
+#include <atomic>
+#include <future>
 #include <span>
 #include <utility>
+#include <vector>
+
+#include "soak/tuning.h"
 
 namespace csnake::soak {
 namespace {
@@ -23,6 +28,12 @@ Helped HelpedSince(Instance& instance, int64_t since_ns) {
   return {std::move(observed), period};
 }
 
+// A timer spaces retries by seconds. Failures that come faster are those of a backlog, also where no queue was seen.
+bool MayHaveBacklog(const model::Diagnosis& observed) {
+  return observed.shape == model::Shape::kOverloaded ||
+         (observed.shape == model::Shape::kRepeats && observed.period_ns < kQuietNs);
+}
+
 // A round that is under way when the load stops may be lost already, so the load stays away for a second one. The first
 // instance finds out how long a backlog takes, and later ones get that length.
 Result<void> AwaitWithoutLoad(const Laboratory& laboratory, Instance& instance, const model::Diagnosis& observed,
@@ -30,7 +41,7 @@ Result<void> AwaitWithoutLoad(const Laboratory& laboratory, Instance& instance, 
   if (remedy.length_ns > 0) return instance.Wait(remedy.length_ns);
   const int64_t begin_ns = instance.now_ns();
   auto good = instance.Wait(laboratory.RoundNs(2 * PeriodNsOf(observed)));
-  if (good && observed.shape == model::Shape::kOverloaded)
+  if (good && MayHaveBacklog(observed))
     good = instance.AwaitIdle(laboratory.FullWindow(AsConfigured(observed.setup)).horizon_ns);
   remedy.length_ns = instance.now_ns() - begin_ns;
   return good;
@@ -78,8 +89,7 @@ Result<model::StayedDown> Untreated(Laboratory& laboratory, int64_t first_ns, in
   const bool is_like_trials = !laboratory.lifts_stress();
   if (is_like_trials && first_ns >= back_ns) add(true);
   for (const model::Trial& trial : is_like_trials ? laboratory.outage().alike : std::span<const model::Trial>())
-    if (laboratory.IsBack(trial) ? trial.recovery_ns > treated_ns : trial.watched_ns >= back_ns && !trial.is_void)
-      add(!laboratory.IsBack(trial) || trial.recovery_ns > back_ns);
+    if (const auto is_down = WasDownAt(laboratory.outage(), trial, treated_ns, back_ns)) add(*is_down);
   for (const int64_t healed_ns : is_like_trials ? laboratory.HealedAfter() : std::vector<int64_t>())
     if (healed_ns > treated_ns) add(healed_ns > back_ns);
   if (untreated.of > 0) return untreated;
@@ -92,40 +102,95 @@ Result<model::StayedDown> Untreated(Laboratory& laboratory, int64_t first_ns, in
   });
 }
 
+Result<std::unique_ptr<Instance>> AnotherFailed(Laboratory& laboratory, const model::Diagnosis& observed) {
+  auto failed = laboratory.OpenFailed(laboratory.RoundNs(PeriodNsOf(observed)));
+  if (failed && !*failed) return model::Fail(model::Code::kUnavailable, "the outage did not occur again");
+  return failed;
+}
+
+// The restarts of nodes get an instance of their own, while the first one gets the gentler remedies.
+class Restarts {
+ public:
+  Restarts(Laboratory& laboratory, const model::Diagnosis& observed, std::vector<Remedy> planned)
+      : made_(
+            std::async(std::launch::async, &Restarts::Try, this, std::ref(laboratory), observed, std::move(planned))) {}
+  Restarts(const Restarts&) = delete;
+  Restarts& operator=(const Restarts&) = delete;
+  ~Restarts() { EndSoon(); }
+
+  void EndSoon() { ends_ = true; }
+  // They end with the first that works.
+  Result<std::vector<Remedy>> Tried() { return made_.get(); }
+
+ private:
+  Result<std::vector<Remedy>> Try(Laboratory& laboratory, const model::Diagnosis& observed,
+                                  std::vector<Remedy> remedies) const {
+    const auto failed = AnotherFailed(laboratory, observed);
+    if (!failed) return std::unexpected(failed.error());
+    size_t tried = 0;
+    for (Result<bool> has_worked = false; tried < remedies.size() && !*has_worked && !ends_; ++tried) {
+      has_worked = Treat(laboratory, **failed, observed, remedies[tried]);
+      if (!has_worked) return std::unexpected(has_worked.error());
+    }
+    remedies.resize(tried);
+    return remedies;
+  }
+
+  std::atomic<bool> ends_ = false;
+  std::future<Result<std::vector<Remedy>>> made_;
+};
+
+// Tries a remedy that has worked once on a second instance. `failed` becomes that instance if it stays down.
+Result<std::optional<Helped>> Confirm(Laboratory& laboratory, std::unique_ptr<Instance>& failed, int64_t first_ns,
+                                      model::Diagnosis& diagnosis) {
+  const int64_t round_ns = laboratory.RoundNs(PeriodNsOf(diagnosis));
+  Remedy& remedy = diagnosis.remedies.back();
+  failed.reset();
+  auto second = laboratory.OpenFailed(round_ns);
+  if (!second) return std::unexpected(second.error());
+  failed = *std::move(second);
+  if (!failed) return std::nullopt;
+  const int64_t treated_ns = failed->WatchedNs(), since_ns = failed->now_ns() - round_ns;
+  const auto has_worked = Treat(laboratory, *failed, diagnosis, remedy);
+  if (!has_worked) return std::unexpected(has_worked.error());
+  if (!*has_worked) return std::nullopt;
+  Helped cured = HelpedSince(*failed, since_ns);
+  failed.reset();
+  const auto untreated =
+      Untreated(laboratory, first_ns, treated_ns, treated_ns + remedy.length_ns + remedy.back_ns + round_ns);
+  if (!untreated) return std::unexpected(untreated.error());
+  diagnosis.untreated = *untreated;
+  if (untreated->of == 0 || untreated->down < untreated->of) return std::nullopt;
+  diagnosis.cure = diagnosis.remedies.size() - 1;
+  return cured;
+}
+
 }  // namespace
 
 Result<std::optional<Helped>> FindCure(Laboratory& laboratory, std::unique_ptr<Instance> failed, int64_t untreated_ns,
-                                       model::Diagnosis& diagnosis) {
-  const int64_t first_ns = failed ? untreated_ns : 0, round_ns = laboratory.RoundNs(PeriodNsOf(diagnosis));
-  for (Remedy& planned : std::exchange(diagnosis.remedies, {})) {
-    if (!failed) {
-      auto next = laboratory.OpenFailed(round_ns);
-      if (!next) return std::unexpected(next.error());
-      failed = *std::move(next);
-      if (!failed) return model::Fail(model::Code::kUnavailable, "the outage did not occur again");
+                                       bool in_parallel, model::Diagnosis& diagnosis) {
+  const int64_t first_ns = failed ? untreated_ns : 0;
+  std::vector<Remedy> planned = std::exchange(diagnosis.remedies, {});
+  const auto harsh = std::ranges::find_if(planned, [](const Remedy& one) { return one.kind >= RemedyKind::kRestart; });
+  auto untried = planned.begin();
+  std::optional<Restarts> restarts;
+  if (in_parallel && harsh != planned.end()) restarts.emplace(laboratory, diagnosis, std::vector(harsh, planned.end()));
+  for (auto next = planned.begin(); next != planned.end(); ++next) {
+    if (next == harsh && restarts) {
+      failed.reset();
+      const auto tried = restarts->Tried();
+      if (!tried) return std::unexpected(tried.error());
+      untried = std::ranges::copy(*tried, harsh).out;
     }
-    auto has_worked = Treat(laboratory, *failed, diagnosis, planned);
-    if (!has_worked) return std::unexpected(has_worked.error());
-    Remedy& remedy = diagnosis.remedies.emplace_back(std::move(planned));
-    if (!*has_worked) continue;
-    failed.reset();
-    auto second = laboratory.OpenFailed(round_ns);
-    if (!second) return std::unexpected(second.error());
-    failed = *std::move(second);
-    if (!failed) continue;
-    const int64_t treated_ns = failed->WatchedNs(), since_ns = failed->now_ns() - round_ns;
-    has_worked = Treat(laboratory, *failed, diagnosis, remedy);
-    if (!has_worked) return std::unexpected(has_worked.error());
-    if (!*has_worked) continue;
-    Helped cured = HelpedSince(*failed, since_ns);
-    failed.reset();
-    const auto untreated =
-        Untreated(laboratory, first_ns, treated_ns, treated_ns + remedy.length_ns + remedy.back_ns + round_ns);
-    if (!untreated) return std::unexpected(untreated.error());
-    diagnosis.untreated = *untreated;
-    if (untreated->of == 0 || untreated->down < untreated->of) continue;
-    diagnosis.cure = diagnosis.remedies.size() - 1;
-    return cured;
+    if (next >= untried) {
+      auto instance = failed ? std::move(failed) : AnotherFailed(laboratory, diagnosis);
+      if (!instance) return std::unexpected(instance.error());
+      failed = *std::move(instance);
+      if (const auto good = Treat(laboratory, *failed, diagnosis, *next); !good) return std::unexpected(good.error());
+    }
+    if (diagnosis.remedies.emplace_back(*next).recovered == 0) continue;
+    if (restarts) restarts->EndSoon();
+    if (auto cured = Confirm(laboratory, failed, first_ns, diagnosis); !cured || *cured) return cured;
   }
   return std::nullopt;
 }

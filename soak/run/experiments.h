@@ -18,9 +18,10 @@ struct Helped {
 
 // Tries `diagnosis.remedies` in turn on `failed`, and each that works alone on a second instance. Fills in their results,
 // `cure` and `untreated`, and drops those after the cure. Returns the second instance if there is a cure.
-// `failed` was seen to stay down for `untreated_ns`. It is null if it has recovered since.
+// `failed` was seen to stay down for `untreated_ns`. It is null if it has recovered since. With `in_parallel` the
+// restarts of nodes are tried meanwhile on another instance.
 model::Result<std::optional<Helped>> FindCure(Laboratory& laboratory, std::unique_ptr<Instance> failed,
-                                              int64_t untreated_ns, model::Diagnosis& diagnosis);
+                                              int64_t untreated_ns, bool in_parallel, model::Diagnosis& diagnosis);
 
 // Takes the stress away from failed instances, until one recovers or two have stayed down for a full window.
 // Returns the one that recovered.

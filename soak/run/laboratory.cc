@@ -42,9 +42,14 @@ Result<std::unique_ptr<Instance>> Laboratory::OpenFailed(int64_t down_ns) {
   return nullptr;
 }
 
+// An outage at full health shows only once in each round, whose length is not known yet. So it is observed until its
+// failure has repeated, or has stayed away for two rounds.
 Result<bool> Laboratory::StaysDown(Instance& instance, int64_t length_ns) {
-  const int64_t calm_ns = std::min(FullWindow(outage_.shown.setup).calm_ns, length_ns);
-  const auto verdict = instance.Judge({calm_ns, length_ns, length_ns, true});
+  const model::Window full = FullWindow(outage_.shown.setup);
+  const auto verdict = instance.Judge(
+      outage_.shown.outcome == model::Outcome::kSuspected
+          ? model::Window{2 * RoundNs(), std::max(length_ns, 2 * RoundNs()), std::max(length_ns, full.horizon_ns), true}
+          : model::Window{std::min(full.calm_ns, length_ns), length_ns, length_ns, true});
   if (!verdict) return std::unexpected(verdict.error());
   const std::scoped_lock lock(mutex_);
   if (IsBack(*verdict)) healed_ns_.push_back(verdict->recovery_ns);
@@ -54,13 +59,6 @@ Result<bool> Laboratory::StaysDown(Instance& instance, int64_t length_ns) {
 std::vector<int64_t> Laboratory::HealedAfter() const {
   const std::scoped_lock lock(mutex_);
   return healed_ns_;
-}
-
-// Work that keeps failing at full health is an outage only where it is this one.
-bool Laboratory::IsBack(const model::Trial& verdict) const {
-  return verdict.outcome == model::Outcome::kRecovered ||
-         (verdict.outcome == model::Outcome::kSuspected &&
-          (HasLostHealth(outage_.shown) || outage_.shown.outcome == model::Outcome::kDown));
 }
 
 model::Window Laboratory::FullWindow(const model::SoakSetup& setup) const {

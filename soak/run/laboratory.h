@@ -30,7 +30,7 @@ class Laboratory {
   model::Result<bool> StaysDown(Instance& instance, int64_t length_ns);
   // The recovery times of the instances that StaysDown() has seen to come back. None of them was treated.
   std::vector<int64_t> HealedAfter() const;
-  bool IsBack(const model::Trial& verdict) const;
+  bool IsBack(const model::Trial& verdict) const { return soak::IsBack(outage_, verdict); }
 
   const Case& outage() const { return outage_; }
   const config::Soak& soak() const { return soak_; }
