@@ -197,7 +197,7 @@ int MarkShared(Steps& steps, const Steps& others) {
 
 // A node says why it gives up, just before or after it does. So its first line or error of that moment which a healthy
 // round lacks tells more than the marker.
-Action FailingActionOf(const FailingRound& round) {
+Action FailingActionOf(const FailingRound& round, bool has_healthy) {
   if (round.marker->kind == StepKind::kLog && round.ending == nullptr) return *round.marker;
   const Step* best = nullptr;
   const auto place = [&](const Step& step) {
@@ -207,8 +207,8 @@ Action FailingActionOf(const FailingRound& round) {
   for (const Step& step : round.steps)
     if ((step.kind == StepKind::kLog || step.kind == StepKind::kError) && !step.is_shared &&
         step.node == round.marker->node && std::abs(step.at_ns - round.failure_ns) <= kMomentNs &&
-        // A round that fails at once has all its lines in that moment.
-        (IsFailure(ActionOf(step)) || round.failure_ns > 2 * kMomentNs) &&
+        // A round that fails at once has all its lines in that moment, and only a healthy one tells them apart.
+        (IsFailure(ActionOf(step)) || has_healthy || round.failure_ns > 2 * kMomentNs) &&
         (best == nullptr || place(step) < place(*best)))
       best = &step;
   return best != nullptr ? ActionOf(*best) : *round.marker;
@@ -247,7 +247,7 @@ void AddRounds(const Observed& failed, const Repeats& repeats, const Repeat& mar
     }
   }
   MarkShared(round.steps, diagnosis.healthy);
-  const Action failing = FailingActionOf(round);
+  const Action failing = FailingActionOf(round, !diagnosis.healthy.empty());
   Shorten(round.steps, failing);
   Shorten(diagnosis.healthy, {});
   diagnosis.failing = std::move(round.steps);
