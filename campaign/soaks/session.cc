@@ -201,9 +201,11 @@ class Session {
   // A search that ends at its first finding still diagnoses it, where that is quick.
   bool OwesDiagnosis() const { return MayDiagnose() && diagnoses_.HasAny(true); }
 
-  // A diagnosis must not use up the budget that the gate's verdict needs.
+  // A diagnosis must not use up the budget that a confirmation, or the verdict of a gate, needs.
   bool NeedsBudget() const {
-    const auto decides = [](const Wanted& one) { return one.plan.is_required || one.priority == Priority::kConfirm; };
+    const auto decides = [&](const Wanted& one) {
+      return (options_.sweep.required_first && one.plan.is_required) || one.priority == Priority::kConfirm;
+    };
     return options_.budget_ns > 0 && MayStart() && std::ranges::any_of(setups_, [&](const SoakSetup& setup) {
              return !unusable_.contains(setup) && std::ranges::any_of(agenda_.SearchIn(setup).wanted(), decides);
            });
