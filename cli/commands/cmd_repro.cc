@@ -85,9 +85,10 @@ class ReproCommand final : public Command {
     for (const model::Cluster& cluster : analysis->findings.clusters)
       if (edge < 0 && cluster.confirmation && &analysis->findings.cycles[cluster.cycles.front()] == *cycle) {
         const model::Confirmation& outage = analysis->findings.confirmations[*cluster.confirmation];
-        return Again(
-            *config, *analysis,
-            {.setup = outage.setup, .trigger = outage.trigger, .health = outage.health, .clock = outage.clock});
+        model::Trial shown =
+            ShownIn(*analysis, {.setup = outage.setup, .trigger = outage.trigger, .health = outage.health});
+        shown.clock = outage.clock;
+        return Again(*config, *analysis, shown);
       }
     if (hold_)
       return Report({model::Code::kInvalidArgument, "--hold takes a finding that a soak has shown, without /EDGE"});
@@ -116,15 +117,21 @@ class ReproCommand final : public Command {
     if (!now) return Report(now.error());
     const auto story = campaign::FindStory(*now, finding_);
     if (!story) return Report(story.error());
-    const model::Damage damage =
-        gate::DamageOf(now->analysis.findings)[*story - now->analysis.findings.clusters.size()];
-    const auto shown = std::ranges::find_if(now->analysis.soak_trials, [&](const model::Trial& one) {
-      return one.setup == damage.setup && soak::SameTrigger(one.trigger, damage.trigger) &&
-             (one.outcome == model::Outcome::kDown || one.outcome == model::Outcome::kStayed);
+    const model::Findings& findings = now->analysis.findings;
+    if (*story < findings.clusters.size())
+      return Report({model::Code::kNotFound,
+                     "this permanent failure is now the finding " + now->stories[*story].id + "; give that id"});
+    const model::Damage damage = gate::DamageOf(findings)[*story - findings.clusters.size()];
+    return Again(config, now->analysis, ShownIn(now->analysis, {.setup = damage.setup, .trigger = damage.trigger}));
+  }
+
+  // The stored trial that has shown an outage tells how to judge another instance.
+  static model::Trial ShownIn(const campaign::Analysis& analysis, const model::Trial& outage) {
+    const auto shown = std::ranges::find_if(analysis.soak_trials, [&](const model::Trial& one) {
+      return one.setup == outage.setup && one.trigger == outage.trigger && one.knocked_out.empty() &&
+             (one.outcome == model::Outcome::kDown || model::Persists(one.outcome));
     });
-    if (shown == now->analysis.soak_trials.end())
-      return Report({model::Code::kNotFound, "no stored trial shows this permanent failure"});
-    return Again(config, now->analysis, *shown);
+    return shown == analysis.soak_trials.end() ? outage : *shown;
   }
 
   // An outage or a permanent failure: the system is started under its condition, triggered and watched.
@@ -156,6 +163,9 @@ class ReproCommand final : public Command {
   }
 
   static int Hold(const config::Config& config, soak::Sites& sites, const model::Trial& shown) {
+    if (shown.verified.failed)
+      return Report(
+          {model::Code::kInvalidArgument, "--hold needs an outage, and this instance serves but has lost writes"});
     const auto held =
         soak::LeaveRunning(config, sites, shown, Interrupted(), [](const soak::RunningInstance& instance) {
           Print("# The instance is down, and runs until Ctrl-C. Its output and data are in " + instance.directory +

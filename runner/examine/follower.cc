@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <optional>
 #include <utility>
@@ -20,26 +21,37 @@ namespace {
 
 constexpr size_t kWritesEachLook = 200;  // A flood of lines would spend all time on their stacks.
 
+std::string BytesIn(pid_t thread, uint64_t address, uint64_t count) {
+  std::string bytes(std::min<uint64_t>(count, CSNAKE_TRACE_TEXT), '\0');
+  // NOLINTNEXTLINE(performance-no-int-to-ptr): it is an address in the other process.
+  const iovec here{bytes.data(), bytes.size()}, there{reinterpret_cast<void*>(address), bytes.size()};
+  bytes.resize(static_cast<size_t>(std::max<ssize_t>(0, process_vm_readv(thread, &here, 1, &there, 1, 0))));
+  return bytes;
+}
+
 // What a thread that has stopped at a system call is about to write to its output. Empty: it does something else.
 std::string OutputOf(pid_t thread) {
   __ptrace_syscall_info call{};
-  if (ptrace(PTRACE_GET_SYSCALL_INFO, thread, sizeof call, &call) <= 0 || call.op != PTRACE_SYSCALL_INFO_ENTRY ||
-      call.entry.nr != SYS_write || (call.entry.args[0] != STDOUT_FILENO && call.entry.args[0] != STDERR_FILENO))
+  if (ptrace(PTRACE_GET_SYSCALL_INFO, thread, sizeof call, &call) <= 0 || call.op != PTRACE_SYSCALL_INFO_ENTRY)
     return "";
-  std::string text(std::min<size_t>(call.entry.args[2], CSNAKE_TRACE_TEXT), '\0');
-  // NOLINTNEXTLINE(performance-no-int-to-ptr): it is an address in the other process.
-  const iovec here{text.data(), text.size()}, there{reinterpret_cast<void*>(call.entry.args[1]), text.size()};
-  text.resize(static_cast<size_t>(std::max<ssize_t>(0, process_vm_readv(thread, &here, 1, &there, 1, 0))));
+  const uint64_t file = call.entry.args[0], address = call.entry.args[1], count = call.entry.args[2];
+  if (file != STDOUT_FILENO && file != STDERR_FILENO) return "";
+  if (call.entry.nr == SYS_write) return BytesIn(thread, address, count);
+  if (call.entry.nr != SYS_writev) return "";
+  std::array<iovec, 2> parts{};  // The streams of musl write their buffer, and then what did not fit.
+  BytesIn(thread, address, count * sizeof(iovec)).copy(reinterpret_cast<char*>(parts.data()), sizeof parts);
+  std::string text;
+  for (const iovec& part : parts) text += BytesIn(thread, reinterpret_cast<uintptr_t>(part.iov_base), part.iov_len);
   return text;
 }
 
-// The follower may be cancelled only here, where it holds no thread stopped.
+// The follower may be cancelled only before it takes a stop, or the signal of that stop would be lost.
 pid_t AwaitStop(int& status) {
+  siginfo_t next{};
   pthread_setcancelstate(PTHREAD_CANCEL_ENABLE, nullptr);
-  pthread_testcancel();
-  const pid_t thread = waitpid(-1, &status, __WALL | __WNOTHREAD);
+  const int result = waitid(P_ALL, 0, &next, WEXITED | WNOWAIT | __WALL | __WNOTHREAD);
   pthread_setcancelstate(PTHREAD_CANCEL_DISABLE, nullptr);
-  return thread;
+  return result == 0 ? waitpid(next.si_pid, &status, __WALL) : -1;
 }
 
 }  // namespace
@@ -63,8 +75,7 @@ void Follower::Follow(pid_t process) {
   const std::optional<Unwinder> unwinder = Unwinder::Of(process);
   if (!unwinder) return;
   for (const pid_t thread : ThreadsOf(process))
-    if (ptrace(PTRACE_SEIZE, thread, nullptr, PTRACE_O_TRACESYSGOOD | PTRACE_O_TRACECLONE) == 0)
-      ptrace(PTRACE_INTERRUPT, thread, nullptr, nullptr);
+    if (Seize(thread, PTRACE_O_TRACESYSGOOD | PTRACE_O_TRACECLONE)) ptrace(PTRACE_INTERRUPT, thread, nullptr, nullptr);
   int status = 0;
   for (pid_t thread = AwaitStop(status); thread > 0 || errno == EINTR; thread = AwaitStop(status)) {
     if (thread <= 0 || !WIFSTOPPED(status)) continue;

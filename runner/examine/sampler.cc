@@ -43,7 +43,7 @@ model::Result<std::vector<Addresses>> SampleFromThisThread(pid_t process) {
     return model::Fail(model::Code::kUnavailable, "its memory map cannot be read");
   }
   for (const pid_t thread : ThreadsOf(process))
-    if (ptrace(PTRACE_SEIZE, thread, nullptr, nullptr) == 0)
+    if (Seize(thread, 0))
       stacks.push_back(StackOfSeized(*unwinder, thread));
     else if (errno != ESRCH && stacks.empty())
       return model::Fail(model::Code::kUnavailable, "ptrace was refused: " + std::generic_category().message(errno));

@@ -72,13 +72,14 @@ void AddScopes(Dwarf_Die* scope, Dwarf_Addr address, std::vector<Dwarf_Die>& fun
 }
 
 bool IsOfCSnakeOrLanguage(const Frame& frame) {
+  // A method of a trait in Rust is "<&TYPE as TRAIT>::NAME".
+  const std::string function =
+      frame.function.substr(std::min(frame.function.find_first_not_of("<&"), frame.function.size()));
   return BeginsWithAny(frame.module, {"libcsnake_", "libc.so", "libc-", "ld-linux", "libpthread", "libstdc++", "libc++",
                                       "libgcc_s", "[vdso"}) ||
-         BeginsWithAny(frame.function,
-                       {"csnake_",  "__csnake", "std::",    "core::",   "alloc::",  "<std::",    "<core::",
-                        "<alloc::", "__rust",   "runtime.", "runtime/", "syscall.", "internal/", "os.",
-                        "io.",      "bufio.",   "fmt.",     "log.",     "log/",     "sync."}) ||
-         frame.function == "_start" || frame.file.contains("/instrument/hooks/") ||
+         BeginsWithAny(function, {"csnake_", "__csnake", "std::", "core::", "alloc::", "__rust", "runtime.", "runtime/",
+                                  "syscall.", "internal/", "os.", "io.", "bufio.", "fmt.", "log.", "log/", "sync."}) ||
+         frame.function == "_start" || frame.file.contains("/instrument/hooks/") || frame.file.starts_with("/rustc/") ||
          frame.file.contains("/include/c++/") || frame.file.contains("/bits/");
 }
 

@@ -6,9 +6,11 @@
 #include <sys/wait.h>
 
 #include <cerrno>
+#include <chrono>
 #include <filesystem>
 #include <string>
 #include <system_error>
+#include <thread>
 
 namespace csnake::runner {
 namespace {
@@ -77,11 +79,21 @@ std::vector<pid_t> ThreadsOf(pid_t process) {
   return threads;
 }
 
+// The kernel lets the threads of an earlier tracer go a moment after its end.
+bool Seize(pid_t thread, long options) {
+  constexpr int kAttempts = 20;
+  for (int attempt = 1; ptrace(PTRACE_SEIZE, thread, nullptr, options) != 0; ++attempt) {
+    if (errno != EPERM || attempt == kAttempts) return false;
+    std::this_thread::sleep_for(std::chrono::milliseconds(1));
+  }
+  return true;
+}
+
 // A thread that has stopped for a signal of its own still has to get it.
 void Resume(pid_t thread, int status, int request) {
   const bool is_event = status >> 16 != 0;
   const long signal = is_event || WSTOPSIG(status) == kAtSystemCall ? 0 : WSTOPSIG(status);
-  if (is_event) ResumeWait(thread);
+  if (WSTOPSIG(status) != kAtSystemCall) ResumeWait(thread);
   ptrace(static_cast<__ptrace_request>(request), thread, nullptr, signal);
 }
 

@@ -31,6 +31,8 @@ inline constexpr int kAtSystemCall = SIGTRAP | 0x80;  // The signal of such a st
 
 std::vector<pid_t> ThreadsOf(pid_t process);
 
+bool Seize(pid_t thread, long options);  // False: errno says why not.
+
 // Lets a thread go on after a stop with this status of waitpid(). `request` is PTRACE_DETACH or PTRACE_SYSCALL.
 void Resume(pid_t thread, int status, int request);
 

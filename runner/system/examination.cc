@@ -88,7 +88,7 @@ Examination::Links Examination::OpenLinks(const std::map<pid_t, std::string>& no
   return links;
 }
 
-void Examination::SampleStacks(pid_t process, const std::string& node, model::NodeSample& sample) {
+void Examination::SampleStacks(pid_t process, const std::string& node, bool follows, model::NodeSample& sample) {
   std::vector<CodeAddress> program = {{ProgramOf(process)}};
   const auto [unseen, is_new] = why_unseen_.try_emplace(program.front().path);
   if (is_new) unseen->second = WhyCallsAreUnseen(program.front().path);
@@ -100,10 +100,10 @@ void Examination::SampleStacks(pid_t process, const std::string& node, model::No
     return tracer_.NoteLimit("The stacks of " + node + " could not be sampled: " + stacks.error().message + ".");
   for (const std::vector<CodeAddress>& addresses : *stacks)
     if (tracer_.IsNative(node, addresses)) sample.threads.push_back(tracer_.symbols().Name(addresses));
-  if (!unseen->second.empty() && node != model::kLoadNode) tracer_.Follow(process, node);
+  if (follows && !unseen->second.empty() && node != model::kLoadNode) tracer_.Follow(process, node);
 }
 
-model::InstanceSample Examination::Sample() {
+model::InstanceSample Examination::Sample(bool follows) {
   model::InstanceSample sample{.at_ns = commands_.NowNs()};
   EndSampling();  // A thread can have only one tracer.
   const std::map<pid_t, std::string> nodes = NodesOfProcesses();
@@ -115,7 +115,7 @@ model::InstanceSample Examination::Sample() {
   for (const auto& [process, node] : nodes) {
     sample.nodes[node].cpu_ns += CpuNsOf(process);
     sockets[node].merge(SocketsOf(process));
-    if (sampled[node]++ < kSampledProcesses) SampleStacks(process, node, sample.nodes[node]);
+    if (sampled[node]++ < kSampledProcesses) SampleStacks(process, node, follows, sample.nodes[node]);
   }
   for (const auto& [node, own] : sockets) {
     model::NodeSample& one = sample.nodes[node];

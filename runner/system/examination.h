@@ -32,8 +32,8 @@ class Examination {
   void Look();  // Before the output is freed.
   model::Trace Read();
   // It leaves `signals` empty. Simulated time stands meanwhile. Call it only after the instance's verdict.
-  // Programs that bypass the trace library are followed from then on, until EndSampling().
-  model::InstanceSample Sample();
+  // With `follows`, programs that bypass the trace library are followed from then on, until EndSampling(). That slows them.
+  model::InstanceSample Sample(bool follows);
   void EndSampling();
   std::map<pid_t, std::string> NodesOfProcesses();
   const std::string& directory() const;  // Of the run.
@@ -47,7 +47,7 @@ class Examination {
   using Links = std::map<std::pair<std::string, std::string>, std::map<pid_t, std::set<uint64_t>>>;
 
   void NoteProcesses();
-  void SampleStacks(pid_t process, const std::string& node, model::NodeSample& sample);
+  void SampleStacks(pid_t process, const std::string& node, bool follows, model::NodeSample& sample);
   Links OpenLinks(const std::map<pid_t, std::string>& nodes, const std::map<uint64_t, SocketState>& table);
   model::Result<void> Reset(const model::Remedy& remedy);
   bool IsRelayed() const;

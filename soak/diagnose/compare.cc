@@ -33,19 +33,11 @@ std::string OverloadedNode(const Observed& failed, const Observed& twin, const C
   return busy.empty() && !queued.empty() && MakesProgress(failed, twin, queued) ? queued : busy;
 }
 
-// The load fails whenever a server is silent. So its own failures make a round only if the servers still answer. The same
-// holds for a server that complains of each request, and no longer tries any other server.
+// The load fails whenever a server is silent. So its own failures make a round only if the servers still answer.
 bool HasRound(const model::Action& action, const Repeat& marker, const Diagnosis& diagnosis) {
-  const auto is_send = [](const model::MissingActivity& one) { return one.step.kind == model::StepKind::kSend; };
-  if (std::ranges::none_of(diagnosis.missing, is_send)) return true;
-  if (!IsFailure(action)) return !InvolvesLoad(action) && marker.is_paced;
-  const bool shuns_peer = std::ranges::any_of(diagnosis.missing, [&](const model::MissingActivity& one) {
-    return is_send(one) && one.step.node == action.node && one.step.peer != model::kLoadNode;
-  });
-  const bool only_complains = !marker.is_paced && std::ranges::all_of(diagnosis.failing, [](const model::Step& step) {
-    return step.kind == model::StepKind::kLog;
-  });
-  return action.node != model::kLoadNode && !(shuns_peer && only_complains);
+  const bool is_silent = std::ranges::any_of(
+      diagnosis.missing, [](const model::MissingActivity& one) { return one.step.kind == model::StepKind::kSend; });
+  return !is_silent || (IsFailure(action) ? action.node != model::kLoadNode : !InvolvesLoad(action) && marker.is_paced);
 }
 
 void ForgetRound(Diagnosis& diagnosis) {

@@ -145,6 +145,9 @@ FailingRound FailingRoundOf(const Observed& failed, const Repeats& repeats, cons
         end_ns = one.at_ns;
         break;
       }
+  // Timers are not exact, so the next failure may come a little before the period is over.
+  for (const Occurrence* burst : marker.bursts)
+    if (burst->at_ns > failed_ns) end_ns = std::min(end_ns, burst->at_ns);
   round.steps = Gather(failed, {begin_ns, end_ns}, belongs);
   return round;
 }

@@ -42,7 +42,8 @@ Result<HealthyTwin> ObserveTwin(Laboratory& laboratory, int64_t length_ns) {
     // A node may tidy up for a while after the service is back.
     const int64_t steady_ns = verdict->recovery_ns + (trigger.IsNothing() ? 0 : round_ns / 4);
     const int64_t left_ns = std::max(length_ns, steady_ns + round_ns) - instance.WatchedNs();
-    auto samples = instance.Wait(left_ns - (round_ns / 2)).and_then([&] { return instance.Sample(round_ns / 2); });
+    auto samples =
+        instance.Wait(left_ns - (round_ns / 2)).and_then([&] { return instance.Sample(round_ns / 2, false); });
     if (!samples) return std::unexpected(samples.error());
     HealthyTwin twin{instance.Read(), instance.record()};
     twin.instance.samples = *std::move(samples);
@@ -101,7 +102,7 @@ class Diagnosing {
     failed_ = *std::move(failed);
     if (!failed_) return model::Fail(model::Code::kUnavailable, "the outage did not occur again");
     circumstances_ = CircumstancesOf(*failed_, laboratory_.soak());
-    auto samples = failed_->Sample(round_ns);
+    auto samples = failed_->Sample(round_ns, true);
     if (!samples) return std::unexpected(samples.error());
     auto healthy = Await(twin);
     if (!healthy) return std::unexpected(healthy.error());

@@ -68,8 +68,8 @@ Result<bool> Treat(const Laboratory& laboratory, Instance& instance, const model
   instance.BeginWindow();
   // The calm time outlasts a round, or a loop that only rests between its rounds would pass for cured.
   const model::Window full = laboratory.FullWindow(laboratory.outage().shown.setup);
-  const auto verdict =
-      instance.Judge({round_ns, round_ns + (round_ns / 4), std::max(2 * round_ns, full.horizon_ns), true});
+  const int64_t calm_ns = laboratory.CalmNs(PeriodNsOf(observed));
+  const auto verdict = instance.Judge({calm_ns, calm_ns + (calm_ns / 4), std::max(2 * calm_ns, full.horizon_ns), true});
   if (!verdict) return std::unexpected(verdict.error());
   ++remedy.of;
   if (!laboratory.IsBack(*verdict)) {
@@ -119,25 +119,25 @@ class Restarts {
   ~Restarts() { EndSoon(); }
 
   void EndSoon() { ends_ = true; }
-  // They end with the first that works.
-  Result<std::vector<Remedy>> Tried() { return made_.get(); }
+  // They end with the first that works, or before one that has gone wrong. The caller tries the others.
+  std::vector<Remedy> Tried() { return made_.get(); }
 
  private:
-  Result<std::vector<Remedy>> Try(Laboratory& laboratory, const model::Diagnosis& observed,
-                                  std::vector<Remedy> remedies) const {
+  std::vector<Remedy> Try(Laboratory& laboratory, const model::Diagnosis& observed,
+                          std::vector<Remedy> remedies) const {
     const auto failed = AnotherFailed(laboratory, observed);
-    if (!failed) return std::unexpected(failed.error());
     size_t tried = 0;
-    for (Result<bool> has_worked = false; tried < remedies.size() && !*has_worked && !ends_; ++tried) {
-      has_worked = Treat(laboratory, **failed, observed, remedies[tried]);
-      if (!has_worked) return std::unexpected(has_worked.error());
+    while (failed && tried < remedies.size() && !ends_) {
+      const auto has_worked = Treat(laboratory, **failed, observed, remedies[tried]);
+      if (has_worked) ++tried;
+      if (!has_worked || *has_worked) break;
     }
     remedies.resize(tried);
     return remedies;
   }
 
   std::atomic<bool> ends_ = false;
-  std::future<Result<std::vector<Remedy>>> made_;
+  std::future<std::vector<Remedy>> made_;
 };
 
 // Tries a remedy that has worked once on a second instance. `failed` becomes that instance if it stays down.
@@ -178,9 +178,7 @@ Result<std::optional<Helped>> FindCure(Laboratory& laboratory, std::unique_ptr<I
   for (auto next = planned.begin(); next != planned.end(); ++next) {
     if (next == harsh && restarts) {
       failed.reset();
-      const auto tried = restarts->Tried();
-      if (!tried) return std::unexpected(tried.error());
-      untried = std::ranges::copy(*tried, harsh).out;
+      untried = std::ranges::copy(restarts->Tried(), harsh).out;
     }
     if (next >= untried) {
       auto instance = failed ? std::move(failed) : AnotherFailed(laboratory, diagnosis);

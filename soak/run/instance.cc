@@ -60,7 +60,7 @@ Result<void> Instance::Idle(int64_t length_ns) {
   return {};
 }
 
-Result<std::vector<model::InstanceSample>> Instance::Sample(int64_t length_ns) {
+Result<std::vector<model::InstanceSample>> Instance::Sample(int64_t length_ns, bool follows) {
   constexpr int kSamples = 15;
   std::vector<model::InstanceSample> samples;
   const int64_t begin_ns = now_ns();
@@ -68,7 +68,7 @@ Result<std::vector<model::InstanceSample>> Instance::Sample(int64_t length_ns) {
     const double share = (number + std::fmod(number * std::numbers::phi, 1)) / kSamples;
     if (auto good = Wait(begin_ns + std::llround(share * static_cast<double>(length_ns)) - now_ns()); !good)
       return std::unexpected(good.error());
-    model::InstanceSample& sample = samples.emplace_back(examination().Sample());
+    model::InstanceSample& sample = samples.emplace_back(examination().Sample(follows));
     for (const auto& [signal, value] : std::views::zip(started_->soak->signals, state().signals))
       if (value) sample.signals[signal.name] = *value;
   }

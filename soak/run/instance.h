@@ -28,7 +28,8 @@ class Instance {
   model::Result<void> Wait(int64_t length_ns);
   model::Result<void> Idle(int64_t length_ns);  // The same, but nothing is recorded, so no verdict can follow.
   // Takes samples at uneven moments of the coming time, so that they do not keep step with a timer.
-  model::Result<std::vector<model::InstanceSample>> Sample(int64_t length_ns);
+  // `follows` is as in runner::Examination::Sample().
+  model::Result<std::vector<model::InstanceSample>> Sample(int64_t length_ns, bool follows);
   // Waits until the servers have less to do than before the trigger, or that time has passed.
   model::Result<void> AwaitIdle(int64_t most_ns);
   void LiftStress();

@@ -42,13 +42,12 @@ Result<std::unique_ptr<Instance>> Laboratory::OpenFailed(int64_t down_ns) {
   return nullptr;
 }
 
-// An outage at full health shows only once in each round, whose length is not known yet. So it is observed until its
-// failure has repeated, or has stayed away for two rounds.
+// An outage at full health is observed until its failure has repeated.
 Result<bool> Laboratory::StaysDown(Instance& instance, int64_t length_ns) {
   const model::Window full = FullWindow(outage_.shown.setup);
   const auto verdict = instance.Judge(
       outage_.shown.outcome == model::Outcome::kSuspected
-          ? model::Window{2 * RoundNs(), std::max(length_ns, 2 * RoundNs()), std::max(length_ns, full.horizon_ns), true}
+          ? model::Window{CalmNs(), std::max(length_ns, CalmNs()), std::max(length_ns, full.horizon_ns), true}
           : model::Window{std::min(full.calm_ns, length_ns), length_ns, length_ns, true});
   if (!verdict) return std::unexpected(verdict.error());
   const std::scoped_lock lock(mutex_);
@@ -71,6 +70,11 @@ model::Window Laboratory::FullWindow(const model::SoakSetup& setup) const {
 int64_t Laboratory::RoundNs(int64_t period_ns) const {
   return std::max(
       {FullWindow(outage_.shown.setup).calm_ns, outage_.shown.setup.condition.recovery_ns, 5 * period_ns / 4});
+}
+
+// An outage at full health shows only once in each round, so without a known period it has to stay away for two.
+int64_t Laboratory::CalmNs(int64_t period_ns) const {
+  return (period_ns == 0 && outage_.shown.outcome == model::Outcome::kSuspected ? 2 : 1) * RoundNs(period_ns);
 }
 
 }  // namespace csnake::soak

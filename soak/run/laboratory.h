@@ -37,6 +37,8 @@ class Laboratory {
   model::Window FullWindow(const model::SoakSetup& setup) const;
   // The time in which the outage goes through all of its steps once: a timeout, a slowed recovery, or a known period.
   int64_t RoundNs(int64_t period_ns = 0) const;
+  // An instance is back once it has been free of the outage for so long.
+  int64_t CalmNs(int64_t period_ns = 0) const;
 
  private:
   const config::Config& config_;
