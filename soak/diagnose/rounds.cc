@@ -214,7 +214,15 @@ Action FailingActionOf(const FailingRound& round, bool has_healthy) {
         (IsFailure(ActionOf(step)) || has_healthy || round.failure_ns > 2 * kMomentNs) &&
         (best == nullptr || place(step) < place(*best)))
       best = &step;
-  return best != nullptr ? ActionOf(*best) : *round.marker;
+  if (best != nullptr) return ActionOf(*best);
+  // It may also say so, and back off for a small part of the round before it closes.
+  constexpr int kParts = 10;
+  const auto before = std::ranges::find_last_if(
+      round.steps, [&](const Step& step) { return step.node == round.marker->node && step.at_ns < round.failure_ns; });
+  const bool has_said = has_healthy && IsEnding(*round.marker) && !before.empty() &&
+                        before.front().kind == StepKind::kLog && !before.front().is_shared &&
+                        kParts * (round.failure_ns - before.front().at_ns) < round.failure_ns;
+  return has_said ? ActionOf(before.front()) : *round.marker;
 }
 
 // A talkative server repeats its settings and its stack traces in each round.

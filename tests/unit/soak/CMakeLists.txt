@@ -7,5 +7,5 @@ target_sources(soak_test PRIVATE clock_check_test.cc reported_test.cc suspension
 add_executable(keep_record keep_record.cc)
 target_link_libraries(keep_record PRIVATE csnake_options csnake::store)
 find_package(nlohmann_json REQUIRED)
-target_sources(soak_test PRIVATE compare_test.cc device_knee_test.cc diagnosis_case_test.cc growth_test.cc recoveries_test.cc size_test.cc stress_test.cc suspects_test.cc)
+target_sources(soak_test PRIVATE compare_test.cc device_knee_test.cc diagnosis_case_test.cc growth_test.cc recoveries_test.cc rounds_test.cc size_test.cc stress_test.cc suspects_test.cc)
 target_link_libraries(soak_test PRIVATE csnake::report nlohmann_json::nlohmann_json)
