@@ -146,7 +146,7 @@ std::string DamageText(const model::Catalogue& catalogue, std::span<const model:
   }
   if (all.size() > kListed) text += fmt::format("  and {} more\n", all.size() - kListed);
   if (const auto open = std::ranges::count(all, nullptr, &model::Damage::diagnosis); open > 0)
-    text += fmt::format("  No diagnosis was made of {}. `csnake soak --diagnose` makes one.\n",
+    text += fmt::format("  No diagnosis was made of {}. `csnake soak --diagnose` makes one, except of lost writes.\n",
                         all.size() == 1 ? "it" : fmt::format("{} of them", open));
   return text;
 }
