@@ -145,7 +145,7 @@ struct Remedy {
   std::string node = {};
   std::string peer = {};
   int64_t length_ns = 0;
-  // Failed instances that got it: recovered, of so many. The first had got the gentler remedies before, in vain.
+  // Failed instances that got it: recovered, of so many. The first may have got gentler remedies before, in vain.
   int recovered = 0, of = 0;
   int64_t watched_ns = 0;      // The shortest observation after it that ended without a recovery.
   int64_t back_ns = 0;         // The longest time from its end to a recovery.
@@ -190,7 +190,7 @@ struct Diagnosis {
   std::optional<Fault> first_check = {};
   std::vector<std::string> debug_packages = {};  // They would give names or line numbers that are missing.
 
-  std::vector<Remedy> remedies = {};  // In the order in which they were tried.
+  std::vector<Remedy> remedies = {};  // That were tried, the gentlest first.
   // In `remedies`: it ended the outage, and did so again alone in a second instance, while `untreated` stayed down.
   std::optional<size_t> cure = {};
   StayedDown untreated = {};
