@@ -130,7 +130,7 @@ class Shapes(Searches):
         self.assertEqual(self.functions(diagnosis)[0], "ForgetLeader")
         self.assertEqual(diagnosis["failing"][-1]["text"], "lost the leader")
         failure, = re.findall(r"csnake repro (d-\w+)", self.output(self.call("deadlock", "cycles")))
-        self.assertIn("did not recover", self.output(self.call("deadlock", "repro", failure)))
+        self.assertIn("1 of 1: stayed", self.output(self.call("deadlock", "repro", failure)))
         self.check_hold("deadlock", failure)
 
     def test_a_silent_connection(self):
@@ -157,11 +157,12 @@ class Languages(Searches):
     options = Shapes.options
 
     def test_the_function_that_logs_the_failure_is_named_first(self):
-        for language, function in ("go", "main.renewLease"), ("rust", "lease::renew_lease"), ("rust-v0", "lease::renew_lease"):
+        for language in BUILDS:
             with self.subTest(language):
                 diagnosis = self.diagnose(language)
                 self.check(diagnosis, "repeats", "holder", ("restart", "holder"))
-                self.assertEqual(self.functions(diagnosis)[0], function)
+                self.assertEqual(self.functions(diagnosis)[0],
+                                 "main.renewLease" if language == "go" else "lease::renew_lease")
 
 
 class UnderStress(Searches):
