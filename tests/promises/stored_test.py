@@ -10,7 +10,7 @@ from pathlib import Path
 from workspace import (BIN, CONDITIONAL, CONFIRMED, HERE, PLAUSIBLE, csnake, documents, output, servers_project,
                        stored_project)
 
-WORDING = {"story", "explanation", "doubt", "note", "next", "table", "sentences"}  # Sentences may improve.
+WORDING = {"story", "explanation", "doubt", "note", "next", "table"}  # Sentences may improve.
 
 
 def differences(old, new, path="$"):
