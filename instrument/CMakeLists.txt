@@ -32,7 +32,8 @@ csnake_library(instrument
   PRECOMPILED clang ${LLVM_INCLUDE_DIRS} ${CLANG_INCLUDE_DIRS}
   PUBLIC csnake::model
   PRIVATE csnake::config clang-cpp LLVM)
-target_sources(csnake_instrument PRIVATE driver/inclusions.cc driver/journal.cc driver/precompiled_origin.cc driver/short_command.cc driver/unity.cc)
+target_sources(csnake_instrument PRIVATE driver/inclusions.cc driver/journal.cc driver/precompiled_origin.cc driver/short_command.cc driver/unity.cc
+                                         sites/outcomes.cc)
 target_compile_definitions(csnake_instrument PRIVATE CSNAKE_LINKED_CLANG="${LLVM_TOOLS_BINARY_DIR}/clang")
 target_include_directories(csnake_instrument SYSTEM PRIVATE ${LLVM_INCLUDE_DIRS} ${CLANG_INCLUDE_DIRS})
 
@@ -50,4 +51,4 @@ foreach(tool llvm-ar llvm-ranlib llvm-nm)
 endforeach()
 install(TARGETS csnake_rt csnake_rt_shared DESTINATION lib/csnake)
 install(CODE "file(CREATE_LINK csnake-cc \$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/bin/csnake-c++ SYMBOLIC)")
-csnake_batch(csnake_instrument 9 sites/given_errors.cc sites/predicates.cc sites/successes.cc)
+csnake_batch(csnake_instrument 9 sites/given_errors.cc sites/outcomes.cc sites/predicates.cc sites/successes.cc)

@@ -149,11 +149,9 @@ void FunctionRewriter::VisitFailingCases(const clang::SwitchStmt* stmt) {
 
 bool FunctionRewriter::IsLogLevelTest(const Stmt* stmt) const {
   std::vector<const Stmt*> around = path_;
-  const Stmt* below = nullptr;
-  for (; llvm::isa<Expr>(stmt) && !around.empty(); around.pop_back()) below = std::exchange(stmt, around.back());
+  for (; llvm::isa<Expr, clang::CompoundStmt>(stmt) && !around.empty(); around.pop_back()) stmt = around.back();
   const auto* branch = llvm::dyn_cast<clang::IfStmt>(stmt);
-  return branch && (!below || below == branch->getCond()) &&
-         TestsLogLevel(function_, around, branch, IsWritten(branch));
+  return branch && TestsLogLevel(function_, around, branch, IsWritten(branch));
 }
 
 bool FunctionRewriter::LeadsToThrow(const Stmt* arm) const {

@@ -6,6 +6,7 @@
 #include "instrument/sites/classify.h"
 #include "instrument/sites/detectors.h"
 #include "instrument/sites/loop_kinds.h"
+#include "instrument/sites/outcomes.h"
 #include "instrument/sites/status_types.h"
 #include "instrument/sites/switch_facts.h"
 #include "instrument/sites/switch_tests.h"
@@ -70,6 +71,10 @@ void AdjustReactions(Detector& detector, bool leaves_with_error, bool only_paces
     if (leaves_with_error && role->reaction == model::Reaction::kOnlyLeaves) role->reaction = model::Reaction::kGivesUp;
     if (only_paces && role->reaction != model::Reaction::kNone) role->reaction = model::Reaction::kWaits;
   }
+}
+
+void LeaveOut(Detector& detector, const char* why) {
+  detector = {.verdict = why, .basis = "", .bound_only = detector.bound_only, .needs_source = detector.needs_source};
 }
 
 // Whether a hooked error forces one of `points`, which are branches or switches, within `owner`.
@@ -155,9 +160,8 @@ void FunctionRewriter::AddDetector(const Stmt* owner, bool guards_error) {
     if (LooksLikeWait(call) && ClassifyPredicate(unit_.scope, call) != "")
       guarding.wrappers.insert(model::AwaitedBy(TitleOf(unit_, AsWritten(call->getDirectCallee()))));
   Detector detector = ClassifyDetector(unit_.subjects, guarding);
-  if (detector.verdict && IsLogLevelTest(owner))
-    detector = {
-        .verdict = kLogLevel, .basis = "", .bound_only = detector.bound_only, .needs_source = detector.needs_source};
+  if (detector.verdict && IsLogLevelTest(owner)) LeaveOut(detector, kLogLevel);
+  if (detector.verdict == "" && MeansShutdown(condition, true)) LeaveOut(detector, kShutdown);
   // Behind a timed wait that has failed, a message may be all that tells of a real timeout.
   if (detector.verdict)
     AdjustReactions(
@@ -210,7 +214,8 @@ void FunctionRewriter::VisitComparison(const Expr* expr) {
   const bool guards_error = branches_.contains(user) && !branches_.at(user).forces.empty();
   if (branch || guards_error || IsAskedByBranch(body_, user)) return;
   if (llvm::isa<clang::ConditionalOperator>(user) && LeadsToThrow(user)) return;
-  const Detector detector = ClassifyComparison(unit_.subjects, {function_, expr, user, child, IsPredicate()});
+  Detector detector = ClassifyComparison(unit_.subjects, {function_, expr, user, child, IsPredicate()});
+  if (detector.verdict && IsLogLevelTest(expr)) LeaveOut(detector, kLogLevel);
   const model::SiteId id = AddDetectorSite(expr, detector, true);
   if (!id) return;
   const std::string hook = "csnake_negate(" + Frame() + ", &" + SiteName(id) + ", ";

@@ -5,6 +5,7 @@
 #include "instrument/sites/classify.h"
 #include "instrument/sites/local_names.h"
 #include "instrument/sites/made_values.h"
+#include "instrument/sites/outcomes.h"
 #include "instrument/sites/status_types.h"
 #include "instrument/sites/switch_facts.h"
 #include "instrument/sites/switch_tests.h"
@@ -258,6 +259,9 @@ std::string FunctionRewriter::HookError(model::Site& site, const Stmt* stmt, con
   const std::string caught = guard.way == Guard::Way::kHandler ? CaughtValue(unit_.context, guard.handler) : "";
   const bool elsewhere = guard.way == Guard::Way::kBranch || at || !caught.empty();
   const bool jumps = !ForEachStmt(body_, [](const Stmt* part) { return !llvm::isa<clang::GotoStmt>(part); });
+  if (const auto* branch = llvm::dyn_cast_or_null<clang::IfStmt>(guard.owner);
+      branch && MeansShutdown(branch->getCond(), guard.wanted))
+    return kShutdown;
   if (guard.way == Guard::Way::kJump && jumps) return "a label stands before it; the jumps there are what is hooked";
   if (in_initializers_ && !by_outcome) return "no condition in this member initialiser guards it";
   if (!elsewhere) {

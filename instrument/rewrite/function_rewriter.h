@@ -186,7 +186,7 @@ class FunctionRewriter {
   void SettleId();
   void VisitHandlers(const clang::CXXTryStmt* body);
   void VisitCall(const clang::CallExpr* call);
-  // Whether the statement, a child of the end of the path, is an `if` on a log level or a part of its condition.
+  // Whether the statement, a child of the end of the path, is an `if` on a log level or an expression in one.
   bool IsLogLevelTest(const clang::Stmt* stmt) const;
   // Whether nobody asks for the value of an expression, a child of the end of the path.
   model::FunctionId PredicateOf(const clang::CallExpr* call) const;
@@ -198,6 +198,8 @@ class FunctionRewriter {
   // It may have to wait for what is behind it (slow_calls.cc).
   void VisitSlowCall(const clang::CallExpr* call);
   void VisitInterfaceCall(const clang::CallExpr* call);
+  // Of a child of the end of the path.
+  bool AnnouncesFatalExit(const clang::CallExpr* call) const;
   // The loop around a child of the end of the path, or else the function's body, when each execution of that comes to
   // the child; null when it may not.
   const clang::Stmt* AlwaysWithin(const clang::Stmt* stmt) const;

@@ -1,9 +1,11 @@
 // Of FunctionRewriter: in `p && now > p->deadline` only the check is forced, because the code behind the condition relies
-// on the other operands (instrument/hooks/operand_hooks.h).
+// on the other operands (instrument/hooks/operand_hooks.h). The same holds for `p && p->id == id`.
 #include <algorithm>
+#include <ranges>
 #include <vector>
 
 #include "instrument/rewrite/function_rewriter.h"
+#include "instrument/sites/outcomes.h"
 
 namespace csnake::instrument {
 namespace {
@@ -36,9 +38,15 @@ void FunctionRewriter::ReserveChecks(const Expr* condition, BranchPoint& point) 
   const auto is_check = [this](const Expr* operand) { return IsCheck(unit_.subjects, operand); };
   if (std::ranges::all_of(operands, is_check)) return;
   point.needs_all = chain->getOpcode() == clang::BO_LAnd;
-  for (const Expr* operand : operands)
-    if (is_check(operand))
-      point.checks.push_back(unit_.edits.Wrap(OffsetOf(operand->getBeginLoc()), EndOf(operand->getEndLoc())));
+  const auto reserve = [&](const Expr* operand) {
+    point.checks.push_back(unit_.edits.Wrap(OffsetOf(operand->getBeginLoc()), EndOf(operand->getEndLoc())));
+  };
+  std::ranges::for_each(operands | std::views::filter(is_check), reserve);
+  if (!point.checks.empty() || !MeansPresent(chain, point.needs_all)) return;
+  // Any operand may guard those behind it, so only the last one that tests no pointer is forced.
+  const auto last =
+      std::ranges::find_last_if(operands, [&](const Expr* operand) { return !MeansPresent(operand, point.needs_all); });
+  if (!last.empty()) reserve(last.front());
 }
 
 // Returns the site that the checks stand for: the detector, or else the only error that the condition leads to.

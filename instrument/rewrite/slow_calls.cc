@@ -7,12 +7,26 @@
 // the type and value category of the call behind it.
 #include "instrument/rewrite/function_rewriter.h"
 #include "instrument/sites/loop_kinds.h"
+#include "instrument/sites/status_types.h"
+#include "instrument/sites/words.h"
 #include "instrument/sites/work.h"
 
 namespace csnake::instrument {
 namespace {
 
 using clang::Stmt;
+
+constexpr const char* kFatalExit = "announces a fatal exit: nothing is left to delay";
+
+// `abort()` or `exit(1)`. Before `_exit(0)` a child process may do all of its work.
+bool ExitsFatally(const clang::ASTContext& context, const Stmt* stmt) {
+  const auto* call = llvm::dyn_cast_or_null<clang::CallExpr>(Strip(llvm::dyn_cast<clang::Expr>(stmt)));
+  const clang::FunctionDecl* callee = call ? call->getDirectCallee() : nullptr;
+  if (!callee || !callee->isNoReturn()) return false;
+  return IsNamed(callee, {"abort", "terminate"}) ||
+         (IsNamed(callee, {"exit", "_exit", "_Exit", "quick_exit"}) && call->getNumArgs() == 1 &&
+          ConstantOf(context, call->getArg(0)).value_or(0) != 0);
+}
 
 // `recv(fd, data, size, MSG_DONTWAIT)`
 bool ComesBackAtOnce(const clang::CallExpr* call) {
@@ -68,6 +82,22 @@ void NoteImplementations(UnitState& unit) {
   });
 }
 
+// A library may also leave the exit to its user, and then only the name of the function tells.
+bool FunctionRewriter::AnnouncesFatalExit(const clang::CallExpr* call) const {
+  const clang::FunctionDecl* callee = call->getDirectCallee();
+  if (callee && callee->getDeclName().isIdentifier() && callee->getReturnType()->isVoidType() &&
+      llvm::any_of(WordsOf(callee->getName()),
+                   [](const std::string& word) { return word == "exit" || word == "fatal" || word == "panic"; }))
+    return true;
+  const Stmt* statement = call;
+  size_t above = path_.size();
+  while (above > 0 && llvm::isa<clang::Expr>(path_[above - 1])) statement = path_[--above];
+  const auto* block = above > 0 ? llvm::dyn_cast<clang::CompoundStmt>(path_[above - 1]) : body_;
+  if (!block) return false;
+  const auto* const at = llvm::find(block->body(), statement);
+  return block->body_end() - at > 1 && ExitsFatally(unit_.context, *(at + 1));
+}
+
 // A library leaves its storage and its state machine to its user, and its tests put fakes there that take no time. The
 // linker tells whether hooked code implements the function, as it does for handlers.
 void FunctionRewriter::VisitInterfaceCall(const clang::CallExpr* call) {
@@ -76,7 +106,9 @@ void FunctionRewriter::VisitInterfaceCall(const clang::CallExpr* call) {
   const std::string title = ImplementationOf(unit_, callee);
   if (unit_.across.handlers.contains(title) || !IsWritten(call)) return;
   const model::Site& site =
-      AddSite(model::Kind::kDelay, call->getExprLoc(), TextOf(unit_.context, call->getSourceRange()), "");
+      AddSite(model::Kind::kDelay, call->getExprLoc(), TextOf(unit_.context, call->getSourceRange()),
+              AnnouncesFatalExit(call) ? kFatalExit : "");
+  if (!site.excluded.empty()) return;
   unit_.across.open[site.id] = {{title},
                                 "calls an interface that no hooked code implements",
                                 "hooked code implements this interface",
@@ -111,6 +143,7 @@ const Stmt* FunctionRewriter::AlwaysWithin(const Stmt* stmt) const {
 void FunctionRewriter::VisitSlowCall(const clang::CallExpr* call) {
   std::string excluded;
   if (ComesBackAtOnce(call)) excluded = "MSG_DONTWAIT: it never waits";
+  if (AnnouncesFatalExit(call)) excluded = kFatalExit;
   const Stmt* around = AlwaysWithin(call);
   if (excluded.empty() && slowed_.contains(around))
     excluded = "each iteration of the loop around it makes this call: slowing that loop is the same";

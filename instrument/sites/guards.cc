@@ -2,6 +2,7 @@
 
 #include <clang/AST/ExprCXX.h>
 
+#include "instrument/sites/outcomes.h"
 #include "instrument/sites/scope.h"
 
 namespace csnake::instrument {
@@ -127,6 +128,7 @@ class Finder {
   }
 
   void AddOuter(size_t inner, Guard& guard) const {
+    const Stmt* arm = path_[inner + 1];
     while (inner > 0 && guard.outer.size() < kOuterMax) {
       size_t at = inner - 1;
       const Stmt* child = path_[inner];
@@ -136,6 +138,7 @@ class Finder {
       const auto* branch = llvm::cast<clang::IfStmt>(path_[inner]);
       if (!outer || !hooked_(outer) || branch->getInit() || (child != outer->getThen() && child != outer->getElse()))
         return;
+      if (MeansPresent(outer->getCond(), child == outer->getThen()) && SharesPointer(outer->getCond(), arm)) return;
       guard.outer.emplace_back(outer, child == outer->getThen());
       inner = at;
     }

@@ -62,12 +62,12 @@ bool OnlyPrints(const Stmt* stmt, std::set<const clang::Decl*>& own) {
   });
 }
 
-// A constant, also by way of a local variable, or a parameter.
+// A constant, also by way of a local variable, or else a parameter or local variable.
 struct Level {
   std::optional<int64_t> number;
-  const clang::Decl* parameter = nullptr;
+  const clang::Decl* variable = nullptr;
 
-  explicit operator bool() const { return number || parameter; }
+  explicit operator bool() const { return number || variable; }
   bool operator==(const Level&) const = default;
 };
 
@@ -76,9 +76,10 @@ Level LevelOf(const clang::ASTContext& context, const Expr* expr) {
   if (const auto* masked = llvm::dyn_cast<clang::BinaryOperator>(expr); masked && masked->getOpcode() == clang::BO_And)
     return LevelOf(context, masked->getLHS());
   const clang::VarDecl* variable = LocalOf(expr);
-  if (llvm::isa_and_nonnull<clang::ParmVarDecl>(variable))
-    return {{}, variable->getType()->isIntegralOrEnumerationType() ? variable : nullptr};
-  return {ConstantOf(context, variable && variable->getInit() ? variable->getInit() : expr)};
+  if (!llvm::isa_and_nonnull<clang::ParmVarDecl>(variable))
+    if (const auto number = ConstantOf(context, variable && variable->getInit() ? variable->getInit() : expr))
+      return {number};
+  return {{}, variable && variable->getType()->isIntegralOrEnumerationType() ? variable : nullptr};
 }
 
 // What a condition compares, or what it gives to the function that it asks.
@@ -87,6 +88,12 @@ std::vector<const Expr*> OperandsOf(const Expr* condition) {
   if (const auto* unary = llvm::dyn_cast<clang::UnaryOperator>(condition)) return OperandsOf(unary->getSubExpr());
   if (const auto* binary = llvm::dyn_cast<clang::BinaryOperator>(condition); binary && binary->isRelationalOp())
     return {binary->getLHS(), binary->getRHS()};
+  // `logger && logger->level() >= 4`
+  if (const auto* chain = llvm::dyn_cast<clang::BinaryOperator>(condition); chain && chain->isLogicalOp()) {
+    std::vector<const Expr*> operands = OperandsOf(chain->getLHS());
+    std::ranges::copy(OperandsOf(chain->getRHS()), std::back_inserter(operands));
+    return operands;
+  }
   const auto* call = llvm::dyn_cast<clang::CallExpr>(condition);
   if (!call) return {};
   if (call->getBuiltinCallee() != 0 && call->getNumArgs() > 0) return OperandsOf(call->getArg(0));
@@ -189,11 +196,15 @@ bool TestsLogLevel(const clang::FunctionDecl* function, const Statements& around
                             function->getReturnType()->isVoidType();
   return std::ranges::any_of(operands, [&](const Expr* operand) {
     const Level level = LevelOf(context, operand);
-    if (skips_logger) return level.parameter != nullptr;
+    const bool is_parameter = llvm::isa_and_nonnull<clang::ParmVarDecl>(level.variable);
+    if (skips_logger) return is_parameter;
     if (!level || !prints || std::ranges::none_of(guarded, HasText)) return false;
     const auto global = [&](const Expr* other) { return other == operand || IsGlobal(other); };
-    return (!written && std::ranges::all_of(operands, global)) ||
-           std::ranges::any_of(guarded, [&](const Stmt* stmt) { return PassesLevel(context, stmt, level); });
+    const bool is_passed =
+        std::ranges::any_of(guarded, [&](const Stmt* stmt) { return PassesLevel(context, stmt, level); });
+    // A computed number is more often an amount, as in `if (waited > most) Complain(waited, "...")`.
+    if (level.variable && !is_parameter) return is_passed && !written;
+    return is_passed || (!written && std::ranges::all_of(operands, global));
   });
 }
 

@@ -18,7 +18,7 @@ set(cases cases/attributes.cc cases/bools.cc cases/classes.cc cases/conditions.c
 # Calls of libraries, and loops in every form.
 list(APPEND cases
     cases/algorithms_callables.cc cases/goto_places.cc cases/library_places.cc cases/loop_forms.c cases/repost_inline.cc
-    cases/repost_once.cc cases/operand_check.c cases/upkeep.c
+    cases/repost_once.cc cases/null_guards.cc cases/operand_check.c cases/upkeep.c
     cases/algorithms.cc cases/algorithms_ranges.cc cases/goto_cxx.cc cases/goto_excluded.c cases/goto_forward.c
     cases/goto_function_level.c cases/goto_generated.c cases/goto_retry.c cases/goto_two_labels.c cases/library_asio.cc
     cases/library_contexts.c cases/library_cxx98.cc cases/library_files.c cases/library_filesystem.cc
@@ -111,7 +111,8 @@ list(APPEND cases
 # What looks like a fault point and is none: successes, log levels, names of values, failure switches.
 list(APPEND cases
     cases/failure_switches.c cases/failure_switches.cc cases/loop_constant.c cases/null_answers.c cases/numbered_kinds.c
-    cases/error_by_callers.cc cases/error_object.c cases/error_optional.cc cases/log_levels.c cases/switch_names.c)
+    cases/error_by_callers.cc cases/error_object.c cases/error_optional.cc cases/log_levels.c cases/switch_names.c
+    cases/fatal_exits.cc cases/log_guards.cc cases/shutdown.cc)
 # Fault points as databases in C are written; some are decided by another unit.
 list(APPEND cases
     cases/coroutine_sleep.cc cases/handlers_elsewhere.c cases/handlers_libevent.c cases/handlers_libuv.c

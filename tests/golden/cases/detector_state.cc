@@ -26,7 +26,7 @@ class Node {
     if (options_.log) value_ = 7;  // [!detector] configuration
   }
   void Tick() {
-    if (stopping_.load()) {  // [detector=1] stopped
+    if (paused_.load()) {  // [detector=1] stopped
       std::printf("stopped\n");
       return;
     }
@@ -40,7 +40,7 @@ class Node {
  private:
   Options options_;
   Role role_ = Role::kFollower;
-  std::atomic<bool> stopping_{false};
+  std::atomic<bool> paused_{false};
   bool dirty_ = false;
   int value_ = 0;
 };
