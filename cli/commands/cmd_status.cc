@@ -63,7 +63,7 @@ bool AwaitsRepeat(const model::Findings& findings) {
 // The command that helps most now, and why.
 std::string Next(const config::Config& config, const Status& status) {
   const campaign::Analysis& analysis = status.analysis;
-  if (!status.stale.empty()) return "csnake run --fresh: " + status.stale;
+  if (!status.stale.empty()) return status.stale;  // It ends with its own advice.
   if (analysis.experiments < status.possible)
     return AwaitsRepeat(analysis.findings)
                ? "csnake run: repeats what rests on a single run, and continues where it was"

@@ -33,7 +33,8 @@ inline constexpr std::string_view kOverCapacity =
     "the system is overloaded under this stress setting even without a trigger";
 // The note of a trial in which no iteration was slowed.
 inline constexpr std::string_view kCostNotPaid =
-    "the cost changed nothing: the slowed device or loop was not used, or an older csnake-cc built that loop";
+    "the cost changed nothing: the slowed device or loop was not used "
+    "(if an older csnake-cc built the program, rebuild it)";
 
 // The loops that turned significantly more often in `span` than in health, the most iterations first.
 std::vector<model::ExtraWork> ExtraWorkIn(const Measures& measures, Span span);

@@ -354,8 +354,10 @@ std::optional<TrialOutcome> Qualified(const Measures& measures, const Observatio
   if (model::IsBack(verdict.outcome) || (!record.plan.trigger.IsNothing() && record.plan.setup.condition.IsNone()))
     if (std::string why = WhyNothingServed(measures); !why.empty()) return Void(std::move(why));
   if (!record.plan.knocked_out.empty() && std::ranges::none_of(record.looks, &TrialLook::held))
-    return not_made("the ablation changed nothing: its conditions did not arise, or an older csnake-cc built them",
-                    Caveat::kIdleAblation);
+    return not_made(
+        "the ablation changed nothing: its conditions did not arise "
+        "(if an older csnake-cc built the program, rebuild it)",
+        Caveat::kIdleAblation);
   if (verdict.outcome == Outcome::kRecovered && ShedsLoad(measures))
     return not_made("the ablation stopped the service, which ends any overload");
   return LacksCost(record) ? not_made(kCostNotPaid, Caveat::kIdleStress) : verdict;

@@ -10,8 +10,8 @@ constexpr std::array kLosses = {
     Loss{kSpoolFull, Severity::kWarning,
          "Events were not recorded because the spool was full or the disk was: free space for the run directories."},
     Loss{kStatesPoolFull, Severity::kNote,
-         "Local states were not kept because their pool was full: compatibility of these sites is judged on fewer "
-         "states. No count is lost. If a true link is refused, `csnake analyze --compat none` shows it."},
+         "A site was reached on more paths than a run can record. All counts are exact, but links between tests are "
+         "checked against fewer paths: if a true link is refused, `csnake analyze --compat none` shows it."},
     Loss{kFramesTooDeep, Severity::kNote,
          "Frames lay deeper than the shadow stack follows: callers and states of events there are incomplete."},
     Loss{kSpoolUnreadable, Severity::kError,

@@ -56,6 +56,9 @@ expect 0 "next: " csnake status
 expect 0 "would be freed" csnake clean --all --dry-run
 expect 0 "kept, --all" csnake clean
 csnake status --format json >said && grep -q '"experiments": [1-9]' said || die "clean has deleted the runs"
+CSNAKE_TIMEOUT_FACTOR=7 csnake status >said
+grep -q '^next: .*run.timeout changed; .csnake run. ' said || die "status does not see the change: $(cat said)"
+! grep -q '^next: .*--fresh' said || die "status advises two commands: $(cat said)"
 csnake clean --all >said && [[ ! -e .csnake/campaign ]] || die "clean --all has left the runs: $(cat said)"
 
 # The installed programs find the libraries that give a server simulated time.
