@@ -9,6 +9,7 @@ csnake_library(runner SOURCES tests/adapters.cc tests/adapters/adapter.cc tests/
                        Threads::Threads)
 target_sources(csnake_runner PRIVATE tests/ctest_expression.cc tests/executor.cc tests/private_tree.cc tests/run_headroom.cc system/links.cc tests/test_network.cc tests/test_rules.cc tests/unrecorded.cc)
 target_sources(csnake_runner PRIVATE tests/held/driver.cc tests/held/held_run.cc tests/held/held_test.cc tests/run_command.cc)
+target_sources(csnake_runner PRIVATE tests/hidden_failure.cc)
 target_sources(csnake_runner PRIVATE process/listeners.cc system/server_devices.cc system/setup_steps.cc system/slow_processor.cc)
 target_sources(csnake_runner PRIVATE health/health_pattern.cc health/health_readers.cc health/load_tool_readers.cc health/numbers.cc system/shared_files.cc process/terminal.cc)
 target_sources(csnake_runner PRIVATE intercept/keeper/core.cc intercept/keeper/packets.cc intercept/keeper/refusals.cc intercept/keeper/threads.cc intercept/keeper/preload.cc

@@ -11,6 +11,8 @@
 #include "campaign/setup/doctor/test_try.h"
 #include "campaign/setup/doctor/unhooked_code.h"
 #include "campaign/setup/doctor/unknown_clocks.h"
+#include "campaign/setup/init/project_scan.h"
+#include "campaign/setup/init/test_programs.h"
 #include "cli/command.h"
 #include "cli/commands/doctor_soaks.h"
 #include "cli/executor.h"
@@ -19,6 +21,7 @@
 #include "cli/tests.h"
 #include "config/processors.h"
 #include "report/formats/json.h"
+#include "runner/names.h"
 #include "runner/process/run_directories.h"
 #include "runner/programs.h"
 #include "runner/tests/adapters.h"
@@ -124,7 +127,25 @@ Check CheckOneTest(const config::Config& config, std::span<const runner::Target>
           .exit = kInconclusive,
           .fields = {{"skipped", tried->answer == kUnknown}},
           .skipped = tried->answer == kUnknown,
-          .warns = tried->answer == kLacksHooks};
+          .warns = tried->answer == kLacksHooks || tried->answer == kHidesFailure};
+}
+
+void CheckOverlooked(const setup::OverlookedTests& tests, std::vector<Check>& checks) {
+  if (!tests.unbuilt.empty())
+    checks.push_back({.name = "unbuilt tests",
+                      .good = true,
+                      .detail = "CTest lists " + runner::Names(tests.unbuilt) + ", but no program is built for them",
+                      .fields = {{"tests", tests.unbuilt}},
+                      .warns = true});
+  if (tests.programs.empty()) return;
+  std::string entries;
+  for (const config::Test& entry : tests.entries) entries += setup::ComposeEntry(entry);
+  checks.push_back({.name = "other tests",
+                    .good = true,
+                    .detail = "no test runs " + runner::Names(tests.programs) + "; to use them, add to `tests`:",
+                    .fields = {{"programs", tests.programs}, {"entries", entries}},
+                    .lines = entries,
+                    .warns = true});
 }
 
 // Nothing is added for programs that cannot be read, since each has a check of its own.
@@ -239,6 +260,7 @@ class DoctorCommand final : public Command {
                       targets                                               ? kPass
                       : targets.error().code == model::Code::kNothingToTest ? kNothing
                                                                             : kInconclusive});
+    if (targets) CheckOverlooked(setup::FindOverlookedTests(config, *targets, **directories), checks);
     if (targets && tries_.MayTry() && std::ranges::all_of(checks, &Check::good))
       checks.push_back(CheckOneTest(config, *targets, tries_.wait_ns(), **directories));
   }

@@ -10,6 +10,7 @@
 #include "runner/process/suspensions.h"
 #include "runner/recording.h"
 #include "runner/run_page.h"
+#include "runner/tests/hidden_failure.h"
 #include "runner/tests/run_command.h"
 #include "runner/tests/run_headroom.h"
 #include "runner/tests/test_rules.h"
@@ -64,6 +65,9 @@ void ApplyRules(const store::Workload& workload, const Command& command, Exit& e
   exit.ending = judgement.ending;
   outcome.left_out = judgement.left_out;
   if (exit.ending == model::Ending::kPassed) {
+    if (!outcome.run.fault && exit.status == 0 && !RulesOf(workload).will_fail)
+      if (std::string tail = TailOf(command.output, kOutputTail); !HiddenFailure(workload.name, tail).empty())
+        outcome.output = std::move(tail);
     exit.status = 0;
     return;
   }

@@ -39,7 +39,7 @@ struct RunRequest {
 struct RunOutcome {
   model::Run run;
   std::vector<std::string> modules = {};  // Programs and libraries with hooks that were loaded, by absolute path.
-  std::string output = {};                // End of what it printed, at most 16 KiB, when it did not pass.
+  std::string output = {};                // End of what it printed, at most 16 KiB, when it failed or says so.
   int64_t wall_ns = 0;                    // In real time.
   // The first program with fault points that did not follow the run; empty when all did.
   std::string lost_program = {};

@@ -10,6 +10,7 @@
 #include "runner/names.h"
 #include "runner/recording.h"
 #include "runner/system/soak_network.h"
+#include "runner/tests/hidden_failure.h"
 #include "runner/tests/origin.h"
 #include "runner/tests/session.h"
 #include "runner/tests/test_network.h"
@@ -284,6 +285,9 @@ Result<Verdict> Session::JudgeProfile(Series& series, RunOutcome outcome) {
   modules_.insert(outcome.modules.begin(), outcome.modules.end());
   ++summary_.profile_runs;
   if (!outcome.output.empty()) WriteLog(outcome);
+  // The line may differ from run to run, so the test's name stands for the warning.
+  if (outcome.run.ending == model::Ending::kPassed && !outcome.output.empty() && told_.insert(workload.name).second)
+    Warn(HiddenFailure(workload.name, outcome.output) + "; end of its output: " + LogPath(workload.name));
   WarnOfCollision(workload, outcome);
   if (first && !HasOwnNetwork(workload) && outcome.run.ending == model::Ending::kPassed &&
       WhyOneNetwork(config_, options_).empty())

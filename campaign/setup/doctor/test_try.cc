@@ -7,6 +7,7 @@
 #include "runner/health/health_pattern.h"
 #include "runner/shell.h"
 #include "runner/tests/execute.h"
+#include "runner/tests/hidden_failure.h"
 
 namespace csnake::doctor {
 namespace {
@@ -25,6 +26,8 @@ TestTry AnswerOf(const runner::Target& test, const runner::RunOutcome& outcome, 
             fmt::format("{} fails without any fault.\nCommand: {}\n{}", name, runner::ShellWords(test.arguments),
                         output.substr(output.size() - std::min(output.size(), kOutputShown)))};
   }
+  if (std::string hidden = runner::HiddenFailure(name, outcome.output); !hidden.empty())
+    return {kHidesFailure, std::move(hidden)};
   if (outcome.run.processes == 0)
     return {kLacksHooks, name + " passes, but starts no program with hooks: does it use the build of `csnake build`?"};
   return {kPasses, name + " passes"};
@@ -36,7 +39,7 @@ model::Result<TestTry> TryTests(const std::string& root, std::span<const runner:
                                 runner::RunDirectories& directories, const std::atomic<int>& stop) {
   const size_t tries = std::min<size_t>(3, tests.size());
   TestTry best;
-  for (size_t i = 0; i < tries && stop == 0 && best.answer != TestTry::Answer::kPasses; ++i) {
+  for (size_t i = 0; i < tries && stop == 0 && best.answer < TestTry::Answer::kPasses; ++i) {
     const runner::Target& test = tests[i * tests.size() / tries];
     const auto outcome = runner::ExecuteRun({.target = &test, .timeout_ns = wait_ns}, root, directories, stop);
     if (!outcome) return std::unexpected(outcome.error());

@@ -11,7 +11,8 @@
 namespace csnake::doctor {
 
 struct TestTry {
-  enum class Answer : uint8_t { kFails, kUnknown, kLacksHooks, kPasses };  // From the worst to the best.
+  // Of several tries, the later answer is told.
+  enum class Answer : uint8_t { kFails, kUnknown, kLacksHooks, kPasses, kHidesFailure };
   Answer answer = Answer::kFails;
   std::string text = {};
 };

@@ -24,24 +24,6 @@ std::string List(const std::vector<std::string>& words) {
   return fmt::format("[{}]", fmt::join(words | std::views::transform(Word), ", "));
 }
 
-std::string Entry(const config::Test& test) {
-  std::string text = "adapter: " + test.adapter;
-  const auto add = [&](const char* key, const std::string& value, bool given) {
-    if (given) text += fmt::format(", {}: {}", key, value);
-  };
-  add("name", Word(test.name), !test.name.empty());
-  add("binary", Word(test.binary), !test.binary.empty());
-  add("dir", Word(test.dir), !test.dir.empty());
-  add("list", List(test.list), !test.list.empty());
-  add("run", List(test.run), !test.run.empty());
-  std::string variables;
-  for (const auto& [name, value] : test.env) variables += (variables.empty() ? "" : ", ") + name + ": " + Word(value);
-  add("env", "{" + variables + "}", !variables.empty());
-  add("match", Word(test.match), !test.match.empty());
-  add("private", List(test.private_paths), !test.private_paths.empty());
-  return "  - {" + text + "}\n";
-}
-
 // The soak stays in comments until the user has filled it in: a load with a guessed option for the port would go to its
 // default port, where somebody's real server may listen.
 constexpr std::string_view kRest = R"(
@@ -72,6 +54,24 @@ constexpr std::string_view kRest = R"(
 
 }  // namespace
 
+std::string ComposeEntry(const config::Test& test) {
+  std::string text = "adapter: " + test.adapter;
+  const auto add = [&](const char* key, const std::string& value, bool given) {
+    if (given) text += fmt::format(", {}: {}", key, value);
+  };
+  add("name", Word(test.name), !test.name.empty());
+  add("binary", Word(test.binary), !test.binary.empty());
+  add("dir", Word(test.dir), !test.dir.empty());
+  add("list", List(test.list), !test.list.empty());
+  add("run", List(test.run), !test.run.empty());
+  std::string variables;
+  for (const auto& [name, value] : test.env) variables += (variables.empty() ? "" : ", ") + name + ": " + Word(value);
+  add("env", "{" + variables + "}", !variables.empty());
+  add("match", Word(test.match), !test.match.empty());
+  add("private", List(test.private_paths), !test.private_paths.empty());
+  return "  - {" + text + "}\n";
+}
+
 std::string Compose(const Scan& scan) {
   std::string text =
       "# What CSnake needs to know of this project. `csnake doctor` checks it, `csnake help config` explains every "
@@ -89,7 +89,7 @@ std::string Compose(const Scan& scan) {
   if (scan.tests.empty())
     text += "# None was found. Entries look like this; `csnake help config` names the other adapters:\n# ";
   text += "tests:\n";
-  for (const config::Test& test : scan.tests) text += Entry(test);
+  for (const config::Test& test : scan.tests) text += ComposeEntry(test);
   if (scan.tests.empty()) text += "#   - {adapter: gtest, binary: build/my_test}\n";
   return text + std::string(kRest);
 }

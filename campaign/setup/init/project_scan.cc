@@ -13,10 +13,13 @@
 #include "campaign/impact/named_inputs.h"
 #include "campaign/setup/init/bazel_scan.h"
 #include "campaign/setup/init/suite_scan.h"
+#include "campaign/setup/init/test_programs.h"
 #include "config/paths.h"
+#include "runner/names.h"
 #include "runner/process/run_directories.h"
 #include "runner/shell.h"
 #include "runner/tests/adapters.h"
+#include "runner/tests/adapters/unbuilt.h"
 
 namespace csnake::setup {
 namespace {
@@ -38,18 +41,9 @@ bool Exists(const fs::path& path) {
   return fs::exists(path, ignored);
 }
 
-bool IsSource(const fs::path& file) {
-  static const std::set<std::string> kEndings = {".c", ".cc", ".cpp", ".cxx", ".c++", ".C"};
-  return kEndings.contains(file.extension().string());
-}
-
 bool IsHeader(const fs::path& file) {
   static const std::set<std::string> kEndings = {".h", ".hh", ".hpp", ".hxx", ".h++", ".inl", ".ipp", ".tcc"};
   return kEndings.contains(file.extension().string());
-}
-
-bool IsBuildFolder(const fs::path& folder) {
-  return Exists(folder / "CMakeCache.txt") || Exists(folder / "build.ninja") || Exists(folder / "meson-info");
 }
 
 // Calls `visit` for every file below `folder` but for hidden and build folders.
@@ -63,20 +57,6 @@ void Walk(const fs::path& folder, const std::function<void(const fs::directory_e
       it.disable_recursion_pending();
     if (!name.starts_with('.')) visit(*it, it.depth());
   }
-}
-
-// The files below a folder, relative to it and sorted, without hidden ones, build folders and the code of others.
-std::vector<fs::path> FilesBelow(const fs::path& folder) {
-  std::vector<fs::path> files;
-  Walk(folder, [&](const fs::directory_entry& entry, int) {
-    const fs::path relative = entry.path().lexically_relative(folder);
-    const bool others = std::ranges::any_of(relative, [](const fs::path& part) {
-      return kForeign.contains(part.string()) || part == "_deps" || part == "CMakeFiles" || part == "meson-private";
-    });
-    if (std::error_code ignored; !others && entry.is_regular_file(ignored)) files.push_back(relative);
-  });
-  std::ranges::sort(files);
-  return files;
 }
 
 // Top folders with C or C++ that is neither a test nor somebody else's, and folders of others wherever they are.
@@ -129,22 +109,21 @@ std::string Literal(const std::string& text) {
   return std::regex_replace(text, std::regex(R"([.^$|()\[\]{}*+?\\])"), R"(\$&)");
 }
 
-// The framework of a program, when its entry of ctest does nothing but choose tests of it.
-std::string DirectFramework(const runner::Target& target, const std::string& program) {
+// Whether an entry of ctest does nothing but choose cases of the program's own entry.
+bool StandsFor(const config::Test& test, const runner::Target& target) {
   static const std::map<std::string, std::string> kChoosing = {
       {"gtest", "--gtest_"}, {"catch2", ""}, {"doctest", "--test-case="}, {"boost", "--run_test="}};
-  const std::string framework = runner::FrameworkOf(program);
-  if (framework.empty()) return "";
-  const std::string& choosing = kChoosing.at(framework);
-  const bool plain = std::all_of(target.arguments.begin() + 1, target.arguments.end(), [&](const std::string& word) {
+  const auto only_chooses = [&](const std::string& word) {
+    if (test.adapter == "list") return std::ranges::contains(test.run, word);
+    const std::string& choosing = kChoosing.at(test.adapter);
     return choosing.empty() ? !word.starts_with('-') : word.starts_with(choosing);
-  });
-  return plain ? framework : "";
+  };
+  return test.adapter != "command" && std::all_of(target.arguments.begin() + 1, target.arguments.end(), only_chooses);
 }
 
-// Test programs of a known framework become entries of their own, because then the body of each test is known; the rest
+// Test programs whose cases are known become entries of their own, and so do those that ctest does not run. The rest
 // stays with ctest.
-void AddCtest(const fs::path& root, const fs::path& folder, const fs::path& build,
+void AddCtest(const fs::path& root, const std::vector<fs::path>& files, const fs::path& folder, const fs::path& build,
               const std::vector<runner::Target>& targets, Scan& scan) {
   std::map<std::string, config::Test> programs;
   std::vector<std::string> others;
@@ -154,18 +133,20 @@ void AddCtest(const fs::path& root, const fs::path& folder, const fs::path& buil
                                        : config::PathBelow(root.string(), path).value_or(path);
     return place == "." ? "" : place.ends_with('/') ? place.substr(0, place.size() - 1) : place;
   };
+  for (const fs::path& program : UnlistedPrograms(folder, targets)) {
+    scan.tests.push_back(EntryFor({program, moved(program), moved(program.parent_path())}, root, files));
+    scan.notes.push_back("ctest does not run " + program.filename().string() + ", so check that its tests pass.");
+  }
   std::set<std::string> staying;  // With all their entries: else a test would be there twice, once without its rules.
   for (const runner::Target& target : targets)
     if (!target.workload.environment.empty()) staying.insert(target.workload.binary);
   for (const runner::Target& target : targets) {
     const std::string program = (root / target.workload.binary).string();
-    const std::string framework = staying.contains(target.workload.binary) ? "" : DirectFramework(target, program);
-    if (framework.empty())
+    config::Test test = EntryFor({program, moved(program), moved(target.workload.directory)}, root, files);
+    if (staying.contains(target.workload.binary) || !StandsFor(test, target))
       others.push_back(target.workload.name);
     else
-      programs.try_emplace(
-          program,
-          config::Test{.adapter = framework, .binary = moved(program), .dir = moved(target.workload.directory)});
+      programs.try_emplace(program, std::move(test));
   }
   for (auto& [program, test] : programs) scan.tests.push_back(std::move(test));
   if (others.empty()) return;
@@ -181,7 +162,8 @@ void AddCtest(const fs::path& root, const fs::path& folder, const fs::path& buil
   scan.tests.push_back(std::move(rest));
 }
 
-model::Result<void> ScanCmake(const fs::path& root, const std::string& named, Scan& scan) {
+model::Result<void> ScanCmake(const fs::path& root, const std::vector<fs::path>& files, const std::string& named,
+                              Scan& scan) {
   scan.system = "CMake";
   const fs::path folder = named.empty() ? FindCtest(root) : fs::absolute(named).lexically_normal();
   const std::string own = config::PathBelow(root.string(), folder.string()).value_or(folder.string());
@@ -196,8 +178,11 @@ model::Result<void> ScanCmake(const fs::path& root, const std::string& named, Sc
     config.tests = {{.adapter = "ctest", .dir = folder.string()}};
     const auto targets = runner::ListTargets(config, **directories);
     if (targets) {
-      AddCtest(root, folder, build, *targets, scan);
+      AddCtest(root, files, folder, build, *targets, scan);
       scan.notes.push_back("These are the tests that ctest lists in " + own + ".");
+      if (const auto unbuilt = runner::ListUnbuilt(config, config.tests[0], **directories);
+          unbuilt && !unbuilt->empty())
+        scan.notes.push_back("Not built there, and so perhaps missing here: " + runner::Names(*unbuilt) + ".");
       return {};
     }
     if (!named.empty()) return std::unexpected(targets.error());
@@ -331,6 +316,28 @@ void ScanOthers(const fs::path& root, Scan& scan) {
 
 }  // namespace
 
+bool IsSource(const fs::path& file) {
+  static const std::set<std::string> kEndings = {".c", ".cc", ".cpp", ".cxx", ".c++", ".C"};
+  return kEndings.contains(file.extension().string());
+}
+
+bool IsBuildFolder(const fs::path& folder) {
+  return Exists(folder / "CMakeCache.txt") || Exists(folder / "build.ninja") || Exists(folder / "meson-info");
+}
+
+std::vector<fs::path> FilesBelow(const fs::path& folder) {
+  std::vector<fs::path> files;
+  Walk(folder, [&](const fs::directory_entry& entry, int) {
+    const fs::path relative = entry.path().lexically_relative(folder);
+    const bool others = std::ranges::any_of(relative, [](const fs::path& part) {
+      return kForeign.contains(part.string()) || part == "_deps" || part == "CMakeFiles" || part == "meson-private";
+    });
+    if (std::error_code ignored; !others && entry.is_regular_file(ignored)) files.push_back(relative);
+  });
+  std::ranges::sort(files);
+  return files;
+}
+
 model::Result<Scan> ScanProject(const std::string& folder, const std::string& ctest_folder) {
   const fs::path root = fs::path(folder).lexically_normal();
   Scan scan{.name = root.filename().string()};
@@ -338,7 +345,7 @@ model::Result<Scan> ScanProject(const std::string& folder, const std::string& ct
   const std::vector<fs::path> files = FilesBelow(root);
   ScanSuites(root, files, scan);
   if (Exists(root / "CMakeLists.txt") || !ctest_folder.empty()) {
-    if (auto good = ScanCmake(root, ctest_folder, scan); !good) return std::unexpected(good.error());
+    if (auto good = ScanCmake(root, files, ctest_folder, scan); !good) return std::unexpected(good.error());
   } else if (Exists(root / "meson.build")) {
     ScanMeson(scan);
   } else if (Exists(root / "configure.ac") || Exists(root / "configure.in")) {

@@ -5,6 +5,7 @@
 // Reads files and asks ctest for its list; builds nothing and runs no test.
 #pragma once
 
+#include <filesystem>
 #include <map>
 #include <string>
 #include <vector>
@@ -31,5 +32,12 @@ model::Result<Scan> ScanProject(const std::string& root, const std::string& ctes
 
 // A commented csnake.yml. Its soak is a template in comments.
 std::string Compose(const Scan& scan);
+// Its line for one entry of `tests`.
+std::string ComposeEntry(const config::Test& test);
+
+bool IsSource(const std::filesystem::path& file);
+bool IsBuildFolder(const std::filesystem::path& folder);
+// The files below a folder, relative to it and sorted, without hidden ones, build folders and the code of others.
+std::vector<std::filesystem::path> FilesBelow(const std::filesystem::path& folder);
 
 }  // namespace csnake::setup

@@ -12,6 +12,7 @@
 #include "runner/programs.h"
 #include "runner/tests/adapters/adapter.h"
 #include "runner/tests/adapters/listings.h"
+#include "runner/tests/adapters/unbuilt.h"
 
 namespace csnake::runner {
 namespace {
@@ -132,13 +133,14 @@ TestRules ReadRules(std::map<std::string, json>& properties, const std::vector<s
   return rules;
 }
 
-// Nothing: it is disabled, it is a guard, or its program is not built.
+// Nothing: it is disabled, or it is a guard. The command is empty if its program is not built.
 std::optional<CtestEntry> ReadEntry(const json& test, const std::vector<std::string>& base) {
   CtestEntry entry{.name = Text(Member(test, "name")), .command = Texts(Member(test, "command"))};
   std::map<std::string, json> properties;
   if (const json& list = Member(test, "properties"); list.is_array())
     for (const json& property : list) properties[Text(Member(property, "name"))] = Member(property, "value");
-  if (entry.name.empty() || entry.command.empty() || properties["DISABLED"] == true) return std::nullopt;
+  if (entry.name.empty() || properties["DISABLED"] == true) return std::nullopt;
+  if (entry.command.empty()) return entry;
   if (IsGuard(entry, Texts(properties["LABELS"]))) return std::nullopt;
   entry.directory = Text(properties["WORKING_DIRECTORY"]);
   Changes changes(base);
@@ -198,21 +200,38 @@ std::vector<std::string> ConfigurationsOf(fs::path directory) {
 struct Configured {
   std::string configuration;
   std::vector<CtestEntry> entries;
+  std::vector<std::string> unbuilt;
 };
+
+std::optional<Configured> ParseConfigured(std::string_view output, const std::vector<std::string>& base) {
+  const size_t begin = output.find("{\n");  // Warnings may come before.
+  const json listing = begin == std::string_view::npos ? json() : json::parse(output.substr(begin), nullptr, false);
+  if (Text(Member(listing, "kind")) != "ctestInfo" || !Member(listing, "tests").is_array()) return std::nullopt;
+  Configured configured;
+  for (const json& test : Member(listing, "tests")) {
+    auto entry = ReadEntry(test, base);
+    if (entry && entry->command.empty())
+      configured.unbuilt.push_back(entry->name);
+    else if (entry)
+      configured.entries.push_back(*std::move(entry));
+  }
+  return configured;
+}
 
 model::Result<Configured> ListConfiguration(const Entry& entry, const std::string& configuration) {
   std::vector<std::string> arguments = {"ctest", "--show-only=json-v1"};
   if (!configuration.empty()) arguments.insert(arguments.end(), {"-C", configuration});
   const auto listing = RunGoodListing(entry, arguments);
   if (!listing) return std::unexpected(listing.error());
-  auto entries = ParseCtestList(listing->output, TargetEnvironment());
-  if (!entries) return CannotList(entry, arguments, *listing);
+  auto configured = ParseConfigured(listing->output, TargetEnvironment());
+  if (!configured) return CannotList(entry, arguments, *listing);
+  configured->configuration = configuration;
   std::error_code ignored;
-  for (CtestEntry& test : *entries)
+  for (CtestEntry& test : configured->entries)
     for (const std::string& file : test.required_files)
       if (!fs::exists(fs::path(test.directory) / file, ignored))
         test.rules.refusal = file + " of its REQUIRED_FILES is missing";
-  return Configured{configuration, *std::move(entries)};
+  return *std::move(configured);
 }
 
 // How much of a configuration is built: a script is there in all of them, but the programs that it is given are not.
@@ -273,13 +292,15 @@ model::Result<void> List(const Entry& entry, std::vector<Target>& targets) {
 }  // namespace
 
 std::optional<std::vector<CtestEntry>> ParseCtestList(std::string_view output, const std::vector<std::string>& base) {
-  const size_t begin = output.find("{\n");  // Warnings may come before.
-  const json listing = begin == std::string_view::npos ? json() : json::parse(output.substr(begin), nullptr, false);
-  if (Text(Member(listing, "kind")) != "ctestInfo" || !Member(listing, "tests").is_array()) return std::nullopt;
-  std::vector<CtestEntry> entries;
-  for (const json& test : Member(listing, "tests"))
-    if (auto entry = ReadEntry(test, base)) entries.push_back(*std::move(entry));
-  return entries;
+  return ParseConfigured(output, base).transform([](Configured configured) { return std::move(configured.entries); });
+}
+
+model::Result<std::vector<std::string>> ListUnbuilt(const config::Config& config, const config::Test& test,
+                                                    RunDirectories& directories) {
+  std::optional<model::Error> cut_off;
+  return ListEntries({config, test, directories, {}, cut_off}).transform([](Configured configured) {
+    return std::move(configured.unbuilt);
+  });
 }
 
 constexpr Adapter kCtest{.name = "ctest", .has_bodies = false, .any_program = true, .list = List};
