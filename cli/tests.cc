@@ -87,7 +87,7 @@ model::Result<Opened> Open(const Globals& globals, const TestFlags& flags, store
 std::string Describe(const campaign::Outlook& outlook) {
   return fmt::format("{} experiments are possible ({} faults), {} of them made", outlook.possible, outlook.faults,
                      outlook.made) +
-         (outlook.made < outlook.possible ? "; the others would take about " + FormatTime(outlook.remaining_ns) : "");
+         (outlook.remaining_ns > 0 ? "; the others would take about " + FormatTime(outlook.remaining_ns) : "");
 }
 
 std::string Describe(const runner::Summary& summary) {
@@ -104,8 +104,13 @@ std::string Describe(const runner::Summary& summary) {
   for (const auto& [why, tests] : by_reason) text += fmt::format("in real time: {}: {}\n", runner::Names(tests), why);
   for (const auto& [name, count] : summary.losses) {
     const store::Loss* loss = store::FindLoss(name);
-    text += fmt::format("lost: {} {}{}\n", count, name, loss ? fmt::format(" ({})", loss->sentence) : "");
+    const bool is_note = loss && loss->severity == store::Severity::kNote;
+    text += fmt::format("{} ({} time{}): {}\n", is_note ? "note" : "lost", count, count == 1 ? "" : "s",
+                        loss ? loss->sentence : name);
   }
+  if (summary.crashed_runs > 0)
+    text += fmt::format("crashed: {} of {} runs with a fault; `csnake runs --failed` lists them\n",
+                        summary.crashed_runs, summary.injection_runs);
   return text;
 }
 

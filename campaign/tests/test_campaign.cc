@@ -91,7 +91,12 @@ Result<void> Experiments(const config::Config& config, const TestOptions& option
   if (!possible) return std::unexpected(possible.error());
   const double run_ns = RunNs(config, options.run, possible->plan);
   report.outlook = Look(*possible, run_ns);
-  if (options.planned) options.planned(report.outlook);
+  if (options.planned) {
+    // A time budget already says how long it takes, and the estimate that is measured at the end may be far off this one.
+    Outlook told = report.outlook;
+    if (options.budget.time_ns > 0) told.remaining_ns = 0;
+    options.planned(told);
+  }
   if (const auto recalled = Recall(session, *possible); !recalled) return std::unexpected(recalled.error());
   const Purse purse(options.budget, deadline, run_ns, static_cast<int64_t>(session.summary().injection_runs));
   Processes executor(session, campaign, purse);

@@ -79,24 +79,45 @@ void ProgressLine::TellOthers(const runner::Progress& p) {
                                     .event = p.latest.event});
 }
 
-void ProgressLine::OnProgress(const runner::Progress& p) {
+void ProgressLine::SetBudget(int64_t budget_ns) {
   const std::scoped_lock lock(mutex_);
+  budget_ns_ = budget_ns;
+  begin_ = std::chrono::steady_clock::now();
+}
+
+// A time budget is spent in rounds, each with a plan of its own, so there is no total to tell.
+std::string ProgressLine::RunsLine(const runner::Progress& p) const {
+  const std::string runs = budget_ns_ > 0
+                               ? fmt::format("{} runs in all", runs_)
+                               : fmt::format("{} of {} ({:.0f} %)", p.done, p.total,
+                                             100.0 * static_cast<double>(p.done) / static_cast<double>(p.total));
+  return fmt::format("{}: {}, {:.1f}/s, {}{} elapsed{}", ToWord(p.phase), runs, p.runs_per_second,
+                     findings_ > 0 ? fmt::format("{} new finding{}, ", findings_, findings_ == 1 ? "" : "s") : "",
+                     FormatTime(p.elapsed_ns), p.remaining_ns > 0 ? ", " + FormatTime(p.remaining_ns) + " left" : "");
+}
+
+void ProgressLine::OnRun(const model::Run& /*run*/) {
+  const std::scoped_lock lock(mutex_);
+  ++runs_;
+}
+
+void ProgressLine::OnProgress(const runner::Progress& progress) {
+  const std::scoped_lock lock(mutex_);
+  const auto now = std::chrono::steady_clock::now();
+  runner::Progress p = progress;
+  if (budget_ns_ > 0) {
+    p.has_budget = true;
+    p.elapsed_ns = std::chrono::nanoseconds(now - begin_).count();
+    p.remaining_ns = std::max<int64_t>(0, budget_ns_ - p.elapsed_ns);
+  }
   TellOthers(p);
   if (verbosity_ < 0 || p.total == 0) return;
-  const auto now = std::chrono::steady_clock::now();
   const bool changed = p.phase != phase_ || p.done == p.total;
   const auto pause = terminal_ ? std::chrono::milliseconds(200) : std::chrono::milliseconds(30'000);
   if (now - last_ < pause && !(changed && terminal_) && p.phase == phase_) return;
   phase_ = p.phase;
   last_ = now;
-  std::string line =
-      p.phase == runner::Phase::kSoak
-          ? SoakLine(p)
-          : fmt::format("{}: {} of {} ({:.0f} %), {:.1f}/s, {}{} elapsed{}", ToWord(p.phase), p.done, p.total,
-                        100.0 * static_cast<double>(p.done) / static_cast<double>(p.total), p.runs_per_second,
-                        findings_ > 0 ? fmt::format("{} new finding{}, ", findings_, findings_ == 1 ? "" : "s") : "",
-                        FormatTime(p.elapsed_ns),
-                        p.remaining_ns > 0 ? ", " + FormatTime(p.remaining_ns) + " left" : "");
+  std::string line = p.phase == runner::Phase::kSoak ? SoakLine(p) : RunsLine(p);
   if (terminal_) {
     line = report::Fold(line, TerminalWidth() - 1);  // A line that wraps cannot be erased.
     line.erase(std::min(line.size(), line.find('\n')));
@@ -117,6 +138,9 @@ void ProgressLine::OnTrial(const std::string& words) {
 
 void ProgressLine::OnFinding(const std::string& story, const std::string& command) {
   const std::scoped_lock lock(mutex_);
+  const bool is_known = found_.contains(story) || found_.contains(command);
+  found_.insert({story, command});
+  if (is_known) return;
   ++findings_;
   if (verbosity_ < 0) return;
   Erase();

@@ -269,6 +269,7 @@ model::Result<Verdict> Session::JudgeInjection(Series& series, RunOutcome outcom
   if (!outcome.run.fault || outcome.run.fault->kind != model::Kind::kLibraryError)
     WarnOfCollision(series.request.target->workload, outcome);
   ++(outcome.run.fault ? summary_.injection_runs : summary_.profile_runs);
+  if (outcome.run.fault && outcome.run.ending == model::Ending::kCrashed) ++summary_.crashed_runs;
   if (!outcome.run.fault || outcome.run.repeat != 0 || series.judged) return Verdict::kContinue;
   const auto dull = IsDull(model::ExperimentOf(outcome.run), outcome.run);
   if (!dull) return std::unexpected(dull.error());

@@ -43,6 +43,7 @@ struct Wanted {
 struct Summary {
   size_t profile_runs = 0;  // Without a fault; made now.
   size_t injection_runs = 0;
+  size_t crashed_runs = 0;                 // Of those with a fault.
   size_t stored_before = 0;                // Runs that were wanted and already stored.
   std::vector<store::Workload> excluded;   // With the reason.
   std::vector<std::string> unready;        // The time did not do for their runs without a fault.

@@ -219,6 +219,30 @@ TEST_F(TestCampaignTest, RedAndFlakyTestsTakeNoPart) {
   EXPECT_EQ(std::string(std::istreambuf_iterator<char>(log), {}), "expected 1, got 2\n");
 }
 
+TEST_F(TestCampaignTest, AFailureThatTheExitCodeHidesIsToldOnce) {
+  Cases("Pass,Lenient");
+  ASSERT_TRUE(RunProfile(config_, options_.run, *campaign_, sink_, stop_));
+  EXPECT_TRUE(sink_.messages.contains("Suite.Lenient exits with 0, but prints")) << sink_.messages;
+  EXPECT_EQ(sink_.messages.find("exits with 0"), sink_.messages.rfind("exits with 0"));
+  EXPECT_EQ(ExcludedBecause("Suite.Lenient"), "");
+}
+
+TEST_F(TestCampaignTest, CrashesWithAFaultAreCounted) {
+  Cases("Brittle,Crash");
+  const runner::Summary runs = Run().value().runs;
+  EXPECT_GT(runs.crashed_runs, 0U);
+  EXPECT_EQ(runs.crashed_runs, runs.injection_runs);
+}
+
+TEST_F(TestCampaignTest, WithATimeBudgetOnlyAMeasuredEstimateIsTold) {
+  Cases("Pass");
+  std::vector<int64_t> told;
+  options_.budget = {.runs = 1, .time_ns = 600'000'000'000};
+  options_.planned = [&](const Outlook& outlook) { told.push_back(outlook.remaining_ns); };
+  EXPECT_GT(Run().value().outlook.remaining_ns, 0);
+  EXPECT_EQ(told, std::vector<int64_t>{0});
+}
+
 // A repaired script was still "red: 5 of 5".
 TEST_F(TestCampaignTest, RunsOfAnotherCommandSayNothing) {
   Cases("Quiet");

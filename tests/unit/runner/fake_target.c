@@ -1,7 +1,8 @@
 /* A test program as the runner sees one: gtest's flags, a csnake_info section, spools as instrument/hooks/spool.h says.
  *
  * FAKE_CASES: names to list, separated by commas. FAKE_STATE: directory for `log`, one line a run, and counters.
- * What a case does follows from its name: Pass*, Quiet* (a fault has no effect), Wide*, Red*, Flaky*, Crash*, Hang*, Slow*, NoSite*,
+ * What a case does follows from its name: Pass*, Quiet* (a fault has no effect), Wide*, Red*, Flaky*, Crash*,
+ * Brittle* (crashes with a fault), Lenient* (prints a failure and passes), Hang*, Slow*, NoSite*,
  * NoHook*, Deaf* (does not follow the run for half a second). */
 #define _GNU_SOURCE
 #include <fcntl.h>
@@ -162,7 +163,8 @@ static int run(const char* name) {
   write_spool(name);
   if (is(name, "Slow")) usleep(80000);
   if (is(name, "Hang")) hang();
-  if (is(name, "Crash")) abort();
+  if (is(name, "Crash") || (is(name, "Brittle") && page->fault[0].site)) abort();
+  if (is(name, "Lenient")) puts("[ FAIL ] expected 1, got 2");
   if (is(name, "Red")) {
     puts("expected 1, got 2");
     return 1;
