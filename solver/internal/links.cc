@@ -7,7 +7,6 @@ namespace csnake::solver {
 namespace {
 
 using model::LocalFrame;
-using model::LocalState;
 
 constexpr size_t kOptionsMax = 64;
 constexpr int kPairsExplainedMax = 32;
@@ -68,15 +67,16 @@ bool Links::VisitAlone(const Side& side, Visit visit) {
 
 Conjunction Links::Alone(StateId state) {
   Conjunction all;
-  const LocalState& local = situations_.State(state);
-  for (size_t i = 0; i < local.frames.size(); ++i) all = Union(all, situations_.Conditions(i, local.frames[i]));
+  const ReducedState& local = situations_.State(state);
+  for (size_t i = 0; i < local.compared.frames.size(); ++i) all = Union(all, situations_.Conditions(i, local));
   return all;
 }
 
-Answer Links::DecidePair(const LocalState& a, const LocalState& b, Conjunction& conjunction) {
-  for (size_t i = 0; i < a.frames.size(); ++i) {
-    const LocalFrame& x = a.frames[i];
-    const LocalFrame& y = b.frames[i];
+Answer Links::DecidePair(const ReducedState& a, const ReducedState& b, Conjunction& conjunction) {
+  const size_t frames = a.compared.frames.size();
+  for (size_t i = 0; i < frames; ++i) {
+    const LocalFrame& x = a.compared.frames[i];
+    const LocalFrame& y = b.compared.frames[i];
     if (x.function != y.function || !x.function) continue;
     if (((x.taken ^ y.taken) & x.seen & y.seen) != 0) {
       conjunction = OppositeOutcomes(i, x, y);
@@ -84,10 +84,10 @@ Answer Links::DecidePair(const LocalState& a, const LocalState& b, Conjunction& 
     }
   }
   if (level_ == Level::kTrace) return Answer::kSatisfiable;
-  for (size_t i = 0; i < a.frames.size(); ++i) {
-    if (a.frames[i].function != b.frames[i].function || !a.frames[i].function) continue;
-    conjunction =
-        Union(conjunction, Union(situations_.Conditions(i, a.frames[i]), situations_.Conditions(i, b.frames[i])));
+  for (size_t i = 0; i < frames; ++i) {
+    const model::FunctionId function = a.compared.frames[i].function;
+    if (!function || function != b.compared.frames[i].function) continue;
+    conjunction = Union(conjunction, Union(situations_.Conditions(i, a), situations_.Conditions(i, b)));
   }
   return conjunctions_.Decide(conjunction);
 }

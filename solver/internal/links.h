@@ -40,7 +40,7 @@ class Links {
   template <typename Visit>
   bool VisitAlone(const Side& side, Visit visit);
   Conjunction Alone(StateId state);
-  Answer DecidePair(const model::LocalState& a, const model::LocalState& b, Conjunction& conjunction);
+  Answer DecidePair(const ReducedState& a, const ReducedState& b, Conjunction& conjunction);
   Conjunction OppositeOutcomes(size_t index, model::LocalFrame a, model::LocalFrame b);
   LinkFacts Compute(SideId effect, SideId cause);
   Conjunction Slice(const Conjunction& conjunction) const;

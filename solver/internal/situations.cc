@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <bit>
 
+#include "solver/internal/forced.h"
+
 namespace csnake::solver {
 namespace {
 
@@ -97,26 +99,38 @@ Context Situations::Merged(const ContextStates& from, const Fault* forced, int r
   return context;
 }
 
-LocalState Situations::Reduced(const LocalState& state, const Fault* forced, int runs) const {
-  LocalState reduced = state;
-  if (forced != nullptr) {
-    const model::Site* site = catalogue_.Find(forced->site);
-    LocalFrame& own = reduced.frames[0];
-    if (site != nullptr && site->guard >= 0 && site->guard < 64)
-      own.seen &= own.function == site->function ? ~(uint64_t{1} << site->guard)
-                                                 : 0;  // Of another variant the guard is not known.
-  }
-  for (LocalFrame& frame : reduced.frames) {
+ReducedState Situations::Reduced(const LocalState& state, const Fault* forced, int runs) const {
+  ReducedState reduced{.compared = state, .aside = {}};
+  const model::Site* site = forced != nullptr ? catalogue_.Find(forced->site) : nullptr;
+  if (LocalFrame& own = reduced.compared.frames[0]; site != nullptr && site->guard >= 0 && site->guard < 64)
+    own.seen &= own.function == site->function ? ~(uint64_t{1} << site->guard)
+                                               : 0;  // Of another variant the guard is not known.
+  for (size_t i = 0; i < state.frames.size(); ++i) {
+    LocalFrame& frame = reduced.compared.frames[i];
     const Branches branches = BranchesOf(frame.function);
     if (options_.level != Level::kTrace) frame.seen &= branches.known;
     if (runs < model::kTellingRuns) frame.seen &= branches.stable;
+    if (site != nullptr && branches.function != nullptr) {
+      const uint64_t deciding = Deciding(*site, i, *branches.function) & ~branches.stable;
+      if (const uint64_t aside = frame.seen & deciding & branches.mixed; aside != 0 && options_.level != Level::kTrace)
+        reduced.aside.frames[i] = {.function = frame.function, .seen = aside, .taken = frame.taken & aside};
+      frame.seen &= ~deciding;
+    }
     frame.taken &= frame.seen;
   }
-  if (options_.level == Level::kTrace) reduced.frames[1] = reduced.frames[2] = LocalFrame{};
+  if (options_.level == Level::kTrace) reduced.compared.frames[1] = reduced.compared.frames[2] = LocalFrame{};
   return reduced;
 }
 
-StateId Situations::Intern(const LocalState& state) {
+uint64_t Situations::Deciding(const model::Site& site, size_t frame, const model::Function& function) const {
+  const auto [place, inserted] =
+      deciding_.try_emplace(std::array<uint64_t, 3>{site.id.value, frame, function.id.value});
+  if (inserted)
+    place.value() = BranchesDeciding(site, frame, function, [this](const Formula& term) { return IsStable(term); });
+  return place->second;
+}
+
+StateId Situations::Intern(const ReducedState& state) {
   const auto [place, inserted] = state_ids_.try_emplace(state, static_cast<StateId>(states_.size()));
   if (inserted) {
     states_.push_back(state);
@@ -129,7 +143,7 @@ StateId Situations::Intern(const LocalState& state) {
 bool Situations::IsContradictory(StateId state) {
   if (options_.level == Level::kTrace) return false;
   Conjunction all;
-  for (size_t i = 0; i < states_[state].frames.size(); ++i) all = Union(all, Conditions(i, states_[state].frames[i]));
+  for (size_t i = 0; i < states_[state].compared.frames.size(); ++i) all = Union(all, Conditions(i, states_[state]));
   return conjunctions_.Decide(all) == Answer::kContradiction;
 }
 
@@ -141,9 +155,13 @@ Situations::Branches Situations::BranchesOf(FunctionId function) const {
   for (const model::Branch& branch : found->branches) {
     if (branch.number < 0 || branch.number >= 64) continue;
     const uint64_t bit = uint64_t{1} << branch.number;
-    const Formula condition = Qualified(branch.condition, [&](Formula& term) { term.stable = IsStable(term); });
+    bool reads_stable = false;
+    const Formula condition = Qualified(branch.condition, [&](Formula& term) {
+      term.stable = IsStable(term);
+      reads_stable |= term.stable;
+    });
     place.value().known |= bit;
-    if (model::HasOnlyStableTerms(condition)) place.value().stable |= bit;
+    if (reads_stable) (model::HasOnlyStableTerms(condition) ? place.value().stable : place.value().mixed) |= bit;
   }
   return place->second;
 }
@@ -162,6 +180,14 @@ const Conjunction& Situations::Conditions(size_t index, const LocalFrame& frame)
                   place->second);
   }
   return place->second;
+}
+
+Conjunction Situations::Conditions(size_t index, const ReducedState& state) {
+  const Conjunction& compared = Conditions(index, state.compared.frames[index]);
+  if (state.aside.frames[index].seen == 0) return compared;
+  Conjunction implied = Conditions(index, state.aside.frames[index]);
+  std::erase_if(implied, [this](Literal literal) { return !literals_.At(literal).only_stable; });
+  return Union(compared, implied);
 }
 
 // A local term has one value per frame. A term that was taken for stable and is not may change between any two reads,

@@ -131,12 +131,18 @@ class Properties : public testing::Test {
     }
   }
 
+  static void MakeStable(Formula& formula) {
+    if (formula.op == Op::kTerm) formula = Term(formula.sort == Sort::kInteger ? "S" : "Q", formula.sort, true);
+    for (Formula& argument : formula.arguments) MakeStable(argument);
+  }
+
   // Branch 0 bounds the domain. Branch kBranches guards the fault.
   model::FunctionId RandomFunction(const std::string& name) {
     const auto id =
         program.Function(name, {R"((and (>= i"x" 0) (<= i"x" 2) (>= i"y" 0) (<= i"y" 2) (>= I"S" 0) (<= I"S" 2)))"});
     auto& branches = program.catalogue.functions[id].branches;
     for (int i = 1; i <= kBranches; ++i) branches.push_back({.number = i, .condition = RandomBoolean(2)});
+    if (guards_are_stable) MakeStable(branches.back().condition);
     return id;
   }
 
@@ -252,10 +258,12 @@ class Properties : public testing::Test {
   std::mt19937 random;
   test::Program program;
   int made = 0;
+  bool guards_are_stable = false;  // Then no other branch decides the forced value; forced_test.cc has those that do.
 };
 
 TEST_F(Properties, LinksAndChainsAgreeWithTryingAllValues) {
   SCOPED_TRACE("seed " + std::to_string(seed));
+  guards_are_stable = true;
   int refused_links = 0;
   int refused_chains = 0;
   Compatibility paths(program.catalogue, {.level = Level::kPaths, .unstable = {}});
@@ -297,6 +305,18 @@ TEST_F(Properties, LinksAndChainsAgreeWithTryingAllValues) {
   EXPECT_GT(refused_chains, 0);
   RecordProperty("refused_links", refused_links);
   RecordProperty("refused_chains", refused_chains);
+}
+
+TEST_F(Properties, WhatSomeValuesAllowIsNeverRefusedWhateverTheGuardReads) {
+  SCOPED_TRACE("seed " + std::to_string(seed));
+  Compatibility compatibility(program.catalogue, {.unstable = {}});
+  for (int round = 0; round < 300; ++round) {
+    const Edge edge = RandomCycle(1).front();
+    program.catalogue.sites.at(edge.cause.site).role.checks =
+        Pick(2) == 0 ? model::Checks::kLimit : model::Checks::kNone;
+    if (std::ranges::contains(JointExecutions(edge, edge), true))
+      ASSERT_TRUE(compatibility.Link(edge, edge).compatible) << "round " << round;
+  }
 }
 
 TEST_F(Properties, AnyOccurrenceIsCompatibleWithItself) {
