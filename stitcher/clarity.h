@@ -38,6 +38,7 @@ struct Clarity {
   double light = 0;     // Seconds of work that one error brings back at least, negated: a costly loop explains more.
   size_t mediators = 0;  // Errors between a slow loop and the error that is told.
 
+  bool IsObscure() const { return vague || steps > 2; }  // Chance shows many such cycles.
   auto operator<=>(const Clarity&) const = default;
 };
 

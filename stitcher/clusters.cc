@@ -69,9 +69,7 @@ std::vector<Cluster> FindClusters(const model::Catalogue& catalogue, const std::
     });
     std::rotate(cluster.cycles.begin(), first, first + 1);
   }
-  std::ranges::sort(clusters, {}, [&](const Cluster& cluster) {
-    return std::pair(stories[cluster.cycles.front()].damped, cluster.cycles.front());
-  });
+  std::ranges::sort(clusters, {}, [](const Cluster& cluster) { return cluster.cycles.front(); });
   return clusters;
 }
 

@@ -21,7 +21,7 @@ namespace csnake::stitcher {
 // fewest functions, the fewest injected faults, then edges, then is best ranked. `Cluster::id` is made of the
 // leader's functions alone. The first of a cluster represents it: of those with the leader's functions the
 // clearest one (clarity.h).
-// Clusters are in the order of their representatives, damped ones last. `cycles` is ranked and indexes `edges`.
+// Clusters are in the order of their representatives. `cycles` is ranked and indexes `edges`.
 std::vector<model::Cluster> FindClusters(const model::Catalogue& catalogue, const std::vector<model::Edge>& edges,
                                          const std::vector<model::Cycle>& cycles);
 

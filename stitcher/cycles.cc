@@ -11,6 +11,7 @@
 #include "stitcher/internal/structure.h"
 #include "stitcher/no_check.h"
 #include "stitcher/single_run.h"
+#include "stitcher/strength.h"
 
 namespace csnake::stitcher {
 namespace {
@@ -60,7 +61,7 @@ std::vector<size_t> FromADelay(std::vector<size_t> cycle, const std::vector<Edge
   return cycle;
 }
 
-// Which callers differ, and in which tests.
+// Which callers differ, and in which tests. If none do, the doubt is about a predicate.
 std::string DoubtOf(const std::vector<const Edge*>& chain, solver::Compatibility& compatible) {
   for (size_t i = 0; i < chain.size(); ++i) {
     const Edge& next = *chain[(i + 1) % chain.size()];
@@ -69,11 +70,11 @@ std::string DoubtOf(const std::vector<const Edge*>& chain, solver::Compatibility
       return "two edges were never seen on the same call path (" + link.core.front() + " in " + chain[i]->workload +
              ", " + link.core.back() + " in " + next.workload + "); a soak trial decides";
   }
-  return "";
+  return "no test showed that the predicate gives the same answer in both places that ask it; a soak trial decides";
 }
 
 Cycle ToCycle(const model::Catalogue& catalogue, const Candidate& candidate, const std::vector<Edge>& edges,
-              solver::Compatibility& compatible) {
+              const TippingPoints& tipping, solver::Compatibility& compatible) {
   Cycle cycle;
   cycle.gain = {1, 1, 1};
   cycle.edges = FromADelay(candidate.edges, edges);
@@ -93,6 +94,8 @@ Cycle ToCycle(const model::Catalogue& catalogue, const Candidate& candidate, con
     cycle.doubt = DoubtOf(chain, compatible);
   else if (cycle.verdict == model::Verdict::kPlausible && LacksCheck(catalogue, edges, cycle))
     cycle.doubt = kNoCheckDoubt;
+  else if (cycle.verdict == model::Verdict::kPlausible && IsNegligible(cycle, tipping))
+    cycle.doubt = kNegligibleDoubt;
   else
     cycle.doubt = SingleRunDoubt(edges, cycle);
   return cycle;
@@ -110,8 +113,9 @@ Result<model::Findings> FindCycles(const model::Catalogue& catalogue, std::vecto
   const LinkGraph graph = BuildLinkGraph(catalogue, edges, compatible);
   const SearchResult found = FindCandidates(catalogue, edges, graph, compatible, options);
   findings.complete = found.complete;
+  const TippingPoints tipping(edges);
   for (const Candidate& candidate : found.candidates)
-    findings.cycles.push_back(ToCycle(catalogue, candidate, edges, compatible));
+    findings.cycles.push_back(ToCycle(catalogue, candidate, edges, tipping, compatible));
   findings.clusters = FindClusters(catalogue, edges, findings.cycles);
   findings.edges = std::move(edges);
   return findings;

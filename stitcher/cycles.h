@@ -12,10 +12,10 @@
 // of the workloads. From each loop it looks for the shortest ways back, so that the ways of one loop hide no other.
 //
 // Structural edges (Edge::type kEnclosing, kSibling) say that a loop's slowness spreads to its surroundings, others
-// (kSamePredicate) that an answer is given in several places. kEnclosing
-// follows an edge that grew its loop, or another kEnclosing; kSibling follows the kEnclosing of the loop that grew
-// (Edge::grown); all of one workload. An edge never follows a loop listed in its Edge::not_by. No cycle
-// is made of structural edges alone. A loop that a clock paces (Site::paced) gets no slower by more iterations: what
+// (kSamePredicate) that an answer is given in several places; that is a guess, so its cycle is doubtful.
+// kEnclosing follows an edge that grew its loop, or another kEnclosing; kSibling follows the kEnclosing of the loop
+// that grew (Edge::grown); all of one workload. An edge never follows a loop listed in its Edge::not_by. No cycle is
+// made of structural edges alone. A loop that a clock paces (Site::paced) gets no slower by more iterations: what
 // follows its growth is structural. Not here: finding edges (fca/), judging findings against a baseline (gate/).
 //
 // Threads: no shared state; concurrent calls need separate solvers.

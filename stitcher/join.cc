@@ -1,9 +1,7 @@
 #include "stitcher/join.h"
 
 #include <algorithm>
-#include <limits>
 #include <map>
-#include <ranges>
 #include <set>
 #include <tuple>
 #include <vector>
@@ -11,6 +9,7 @@
 #include "stitcher/clarity.h"
 #include "stitcher/cycles.h"
 #include "stitcher/fingerprint.h"
+#include "stitcher/rank.h"
 #include "stitcher/single_run.h"
 
 namespace csnake::stitcher {
@@ -20,8 +19,6 @@ using model::Cluster;
 using model::Fault;
 using model::Findings;
 using Errors = std::set<Fault>;
-
-bool IsSure(const model::Cycle& cycle) { return cycle.verdict == model::Verdict::kPlausible && cycle.doubt.empty(); }
 
 struct Way {
   size_t cycle = 0;
@@ -60,7 +57,7 @@ Hops HopsToOuterLoops(const std::vector<model::Edge>& edges) {
 // As numbered in the header.
 constexpr int kLastTier = 3;
 int TierOf(const Clarity& clarity) {
-  if (clarity.vague || clarity.steps > 2) return kLastTier;
+  if (clarity.IsObscure()) return kLastTier;
   return clarity.missing == 0 && clarity.inferred == 0 ? 1 : 2;
 }
 
@@ -253,28 +250,6 @@ Cluster Joined(const Findings& findings, const Group& group) {
   return joined;
 }
 
-// The least seconds that any test predicts for a loop and a check.
-using TippingPoints = std::map<std::pair<model::Fault, model::Fault>, double>;
-
-TippingPoints TippingPointsOf(const std::vector<model::Edge>& edges) {
-  TippingPoints points;
-  for (const model::Edge& edge : edges) {
-    if (edge.tipping.seconds <= 0) continue;
-    double& least = points.try_emplace({edge.cause, edge.effect}, edge.tipping.seconds).first->second;
-    least = std::min(least, edge.tipping.seconds);
-  }
-  return points;
-}
-
-// The less delay a cycle needs, the sooner production meets it. Without a tipping point it comes last.
-double DelayNeededBy(const model::Cycle& cycle, const std::vector<model::Edge>& edges, const TippingPoints& points) {
-  double seconds = 0;
-  for (const size_t index : cycle.edges)
-    if (const auto point = points.find({edges[index].cause, edges[index].effect}); point != points.end())
-      seconds = std::max(seconds, point->second);
-  return seconds > 0 ? seconds : std::numeric_limits<double>::max();
-}
-
 }  // namespace
 
 bool HadId(const Findings& findings, const Cluster& cluster, std::string_view id) {
@@ -298,20 +273,8 @@ void JoinFindings(const model::Catalogue& catalogue, Findings& findings) {
     else if (!replaced.contains(i))
       clusters.push_back(std::move(findings.clusters[i]));
   }
-  const auto is_sure = [&](const Cluster& cluster) { return IsSure(findings.cycles[cluster.cycles.front()]); };
-  const auto sure = std::ranges::find_if(clusters, is_sure);
-  const std::ranges::subrange reported(sure, std::find_if_not(sure, clusters.end(), is_sure));
-  std::map<size_t, std::tuple<int, bool, double, int, int, ptrdiff_t>> ranks;  // By first cycle.
-  const TippingPoints tipping_points = TippingPointsOf(findings.edges);
-  for (const Cluster& cluster : reported) {
-    const model::Cycle& cycle = findings.cycles[cluster.cycles.front()];
-    const Clarity clarity = ClarityOf(catalogue, findings.edges, cycle);
-    const double needs_seconds = DelayNeededBy(cycle, findings.edges, tipping_points);
-    ranks[cluster.cycles.front()] = {clarity.missing, TierOf(clarity) == kLastTier, needs_seconds, TierOf(clarity),
-                                     clarity.steps,   -std::ssize(cluster.loops)};
-  }
-  std::ranges::stable_sort(reported, {}, [&](const Cluster& cluster) { return ranks.at(cluster.cycles.front()); });
   findings.clusters = std::move(clusters);
+  RankFindings(catalogue, findings);
 }
 
 }  // namespace csnake::stitcher

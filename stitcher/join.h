@@ -20,8 +20,7 @@
 namespace csnake::stitcher {
 
 // Joins plausible findings without a doubtful link. Cluster::id is made of the error then, loops are those of all, and
-// the representative is the clearest one (clarity.h). Among themselves they are ordered by their stories, clear and
-// costly ones first, and then by how many loops they bring back; all other findings keep their order.
+// the representative is the clearest one (clarity.h). Then it ranks all findings (rank.h).
 void JoinFindings(const model::Catalogue& catalogue, model::Findings& findings);
 
 // Whether `id` is made of any error of the finding. While a campaign runs another error may come to name a finding,

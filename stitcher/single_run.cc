@@ -3,6 +3,7 @@
 #include <set>
 
 #include "stitcher/no_check.h"
+#include "stitcher/strength.h"
 
 namespace csnake::stitcher {
 
@@ -26,6 +27,7 @@ std::string SingleRunDoubt(const std::vector<model::Edge>& edges, const model::C
 
 Doubt DoubtAbout(const std::vector<model::Edge>& edges, const model::Cycle& cycle) {
   if (cycle.doubt.empty()) return Doubt::kNone;
+  if (cycle.doubt == kNegligibleDoubt) return Doubt::kNegligible;
   if (cycle.doubt == kNoCheckDoubt) return Doubt::kNoCheck;
   return cycle.doubt == SingleRunDoubt(edges, cycle) ? Doubt::kSingleRun : Doubt::kLink;
 }

@@ -20,9 +20,10 @@ std::string SingleRunDoubt(const std::vector<model::Edge>& edges, const model::C
 // How much is in doubt about a cycle, the least first.
 enum class Doubt : uint8_t {
   kNone,
-  kSingleRun,  // A repeat settles it.
-  kNoCheck,    // No timeout or limit explains its error (no_check.h).
-  kLink,       // Only a soak trial, or a run that comes by another way, settles it.
+  kSingleRun,   // A repeat settles it.
+  kNegligible,  // It returns next to no work (strength.h).
+  kNoCheck,     // No timeout or limit explains its error (no_check.h).
+  kLink,        // Only a soak trial, or a run that comes by another way, settles a link or an untested predicate.
 };
 Doubt DoubtAbout(const std::vector<model::Edge>& edges, const model::Cycle& cycle);
 

@@ -42,4 +42,25 @@ bool IsTooWeak(const model::Catalogue& catalogue, const std::vector<model::Edge>
   return gain.high < kLeastGain || has_call;
 }
 
+TippingPoints::TippingPoints(const std::vector<model::Edge>& edges) : edges_(edges) {
+  for (const model::Edge& edge : edges) {
+    if (edge.tipping.seconds <= 0) continue;
+    double& least = seconds_.try_emplace({edge.cause, edge.effect}, edge.tipping.seconds).first->second;
+    least = std::min(least, edge.tipping.seconds);
+  }
+}
+
+std::optional<double> TippingPoints::SecondsOf(const model::Cycle& cycle) const {
+  std::optional<double> most;
+  for (const size_t index : cycle.edges)
+    if (const auto point = seconds_.find({edges_[index].cause, edges_[index].effect}); point != seconds_.end())
+      most = std::max(most.value_or(0), point->second);
+  return most;
+}
+
+bool IsNegligible(const model::Cycle& cycle, const TippingPoints& tipping) {
+  const bool is_measured = cycle.gain.mid > 0;
+  return is_measured && cycle.gain.mid < kNegligibleGain && !tipping.SecondsOf(cycle);
+}
+
 }  // namespace csnake::stitcher

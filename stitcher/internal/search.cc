@@ -196,6 +196,7 @@ class Search {
       const Lane& lane = graph_.lanes[index];
       candidate.edges.push_back(lane.edge);
       candidate.delays += lane.delay ? 1 : 0;
+      candidate.doubtful |= edges_[lane.edge].type == model::EdgeType::kSamePredicate;
       candidate.once |= lane.once;
       candidate.measured += lane.measured ? 1 : 0;
     }

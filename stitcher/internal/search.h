@@ -23,8 +23,8 @@ struct Candidate {
   int measured = 0;  // Edges that are not structural.
   double q = 0;      // Sum.
   bool decided = true;
-  bool doubtful = false;
-  bool once = false;  // An edge rests on one run. That ranks it lower, but the search does not go on for it.
+  bool doubtful = false;  // A link has other callers, or is a predicate that another place asks, which no run tested.
+  bool once = false;      // An edge rests on one run. That ranks it lower, but the search does not go on for it.
   model::Reason reason = model::Reason::kNone;
 
   // Worth to stand for its loops: it neither dies out nor rests on a doubtful link.

@@ -207,7 +207,7 @@ TEST(JoinFindings, WhatSoakTrialsJudgedAndWhatDiesOutOrIsDoubtfulStandsAlone) {
   world.findings.cycles[2].verdict = Verdict::kDamped;
   world.findings.cycles[3].verdict = Verdict::kRecovers;
   world.findings.cycles[4].doubt = "called by Start in T, called by Stop in U";
-  EXPECT_EQ(world.Joined(), (Loops{{1}, {2, 6}, {3}, {4}, {5}}));
+  EXPECT_EQ(world.Joined(), (Loops{{1}, {2, 6}, {5}, {3}, {4}})) << "in the order of rank.h";
 }
 
 }  // namespace
