@@ -187,35 +187,43 @@ Holders HoldersAmongListed(const Matcher& matcher, const model::Findings& findin
   return holders;
 }
 
-// A finding of one of the loops stands for all cycles of it, also for those that it does not list.
+// The findings that list a cycle of the entry decide, so that the score sets apart what the list does. They list only the
+// ways that explain best. If the entry is none of these, a finding of one of its loops stands for it.
 Result<Holders> HoldersOf(const Matcher& matcher, const model::Catalogue& catalogue, const model::Findings& findings,
                           const Entry& entry, const Questions& ask) {
-  const auto among = ask.cycles_among(matcher.FaultsOf(entry) | std::views::join | std::ranges::to<Faults>());
-  if (!among) return std::unexpected(among.error());
-  const Matcher there(catalogue, *among);
-  Holders holders;
-  for (const model::Cycle& cycle : among->cycles) {
-    if (cycle.verdict == model::Verdict::kDamped || !there.Finds(cycle, entry, Rule::kWhole)) continue;
-    const auto functions = there.FunctionsOf(cycle.edges);
-    for (size_t c = 0; c < findings.clusters.size(); ++c)
-      if (std::ranges::any_of(findings.clusters[c].loops,
-                              [&](const model::Fault& loop) { return functions.contains(matcher.FunctionOf(loop)); }))
-        holders.emplace(c, findings.clusters[c].id);
+  std::set<std::string> ids, functions;
+  for (const size_t c : HoldersAmongListed(matcher, findings, entry, Rule::kWhole) | std::views::keys)
+    ids.insert(findings.clusters[c].id);  // Outages under several loads share one.
+  if (ids.empty()) {
+    const auto among = ask.cycles_among(matcher.FaultsOf(entry) | std::views::join | std::ranges::to<Faults>());
+    if (!among) return std::unexpected(among.error());
+    const Matcher there(catalogue, *among);
+    for (const model::Cycle& cycle : among->cycles)
+      if (cycle.verdict != model::Verdict::kDamped && there.Finds(cycle, entry, Rule::kWhole))
+        functions.merge(there.FunctionsOf(cycle.edges));
   }
+  const auto is_its_loop = [&](const model::Fault& loop) { return functions.contains(matcher.FunctionOf(loop)); };
+  Holders holders;
+  for (size_t c = 0; c < findings.clusters.size(); ++c)
+    if (const model::Cluster& cluster = findings.clusters[c];
+        ids.contains(cluster.id) || std::ranges::any_of(cluster.loops, is_its_loop))
+      holders.emplace(c, cluster.id);
   return holders;
+}
+
+// "doubtful: an edge rests on a single run"
+std::string VerdictWithReason(const model::Cycle& cycle) {
+  if (model::IsDoubtful(cycle)) return "doubtful: " + cycle.doubt;
+  return fmt::format("{}: {}", model::ToName(cycle.verdict), report::Explain(model::ReasonOf(cycle)));
 }
 
 // Why an entry counts as missed though a cycle passes through all of its hops; empty when none does.
 Result<std::string> WhyApart(const Matcher& matcher, const model::Catalogue& catalogue, const model::Findings& findings,
                              const Entry& entry, const Holders& holders, const Questions& ask) {
-  const auto verdict_of = [](const model::Cycle& cycle) {
-    return model::IsDoubtful(cycle) ? "doubtful" : model::ToName(cycle.verdict);
-  };
   if (!holders.empty()) {  // Reported ones would have found it.
     const model::Cluster& cluster = findings.clusters[holders.begin()->first];
-    const model::Cycle& first = findings.cycles[cluster.cycles.front()];
-    return fmt::format("set apart with {}, which is {}: {}", cluster.id, verdict_of(first),
-                       report::Explain(model::ReasonOf(first)));
+    return fmt::format("set apart with {}, which is {}", cluster.id,
+                       VerdictWithReason(findings.cycles[cluster.cycles.front()]));
   }
   if (!ask.cycles_among) return "";
   const auto among = ask.cycles_among(matcher.FaultsOf(entry) | std::views::join | std::ranges::to<Faults>());
@@ -223,8 +231,7 @@ Result<std::string> WhyApart(const Matcher& matcher, const model::Catalogue& cat
   const Matcher there(catalogue, *among);
   for (const model::Cycle& cycle : among->cycles)
     if (there.Finds(cycle, entry, Rule::kWhole))
-      return fmt::format("all hops follow each other, but the cycle is {}: {}", verdict_of(cycle),
-                         report::Explain(model::ReasonOf(cycle)));
+      return "all hops follow each other, but the cycle is " + VerdictWithReason(cycle);
   return "";
 }
 

@@ -82,7 +82,7 @@ using WhyNoEdge = std::function<model::Result<std::string>(const Faults&, const 
 // What only the analysis can answer. Without an answer what the findings list decides.
 struct Questions {
   WhyNoEdge why_no_edge = {};
-  // All of them: findings list those that explain best.
+  // All of them. Asked only about an entry that no finding lists, and never decides whether a finding is reported.
   std::function<model::Result<model::Findings>(const Faults&)> cycles_among = {};
   // Why edges between these sets of faults, in turn, do not fit together; empty when they do.
   std::function<std::vector<std::string>(std::span<const Faults>)> why_refused = {};

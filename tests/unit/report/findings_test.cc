@@ -266,6 +266,21 @@ TEST_F(FindingsTest, AFindingStandsForTheCyclesOfItsLoopThatItDoesNotList) {
   EXPECT_TRUE(found().empty()) << "it dies out";
 }
 
+TEST_F(FindingsTest, WhatTheListSetsApartIsNotFoundByAnotherFindingOfItsLoop) {
+  AddCycle("aa00000000000000", {AddEdge(Loop(), Loop(), EdgeType::kGrowthByDelay, "T.Slow")});
+  AddCycle("bb00000000000000", {AddEdge(Loop(), Late(), EdgeType::kErrorByDelay, "T.Slow"),
+                                AddEdge(Late(), Loop(), EdgeType::kGrowthByError, "T.Many")});
+  for (model::Cluster& cluster : findings_.clusters) cluster.loops = {Loop()};
+  findings_.cycles[1].doubt = "called by Start in T, called by Stop in U";
+  score::Questions ask;
+  ask.cycles_among = [&](const score::Faults&) -> model::Result<model::Findings> { return findings_; };
+  const auto score = ScoreAgainst(Truth(kTwoHops), root_.string(), catalogue_, findings_, Rule::kWhole, ask);
+  ASSERT_TRUE(score) << score.error().message;
+  EXPECT_TRUE(score->entries.at(0).found_by.empty());
+  EXPECT_EQ(score->entries.at(0).hops.back(),
+            "set apart with c-bb0000000000, which is doubtful: called by Start in T, called by Stop in U");
+}
+
 TEST_F(FindingsTest, WhatKeepsEdgesApartIsTold) {
   AddEdge(Loop(), Late(), EdgeType::kErrorByDelay, "T.Slow");
   AddEdge(Late(), Loop(), EdgeType::kGrowthByError, "T.Many");
