@@ -93,10 +93,21 @@ std::string Line(const campaign::Analysis& analysis, const model::Cluster& clust
   return text;
 }
 
+// Of the part of the list that has this finding. What was reproduced comes first, and needs none.
+std::string_view SectionOf(const model::Cycle& best) {
+  if (best.verdict == model::Verdict::kConfirmed || best.verdict == model::Verdict::kConditional) return "";
+  return best.verdict == model::Verdict::kPlausible ? "Leads, stitched from tests and not reproduced:" : "Set aside:";
+}
+
 std::string Listing(const campaign::Analysis& analysis, bool verbose) {
   const size_t indent = CountByStatus(analysis.findings).at("conditional") > 0 ? 29 : 27;  // The id and the verdict.
   std::string text;
+  std::string_view section;
   for (const model::Cluster& cluster : analysis.findings.clusters) {
+    if (const auto own = SectionOf(analysis.findings.cycles[cluster.cycles.front()]); own != section) {
+      section = own;
+      text += fmt::format("{}{}\n", text.empty() ? "" : "\n", section);
+    }
     text += Line(analysis, cluster, indent, verbose);
     if (cluster.confirmation) continue;
     if (const std::string others = report::OtherLoops(analysis.catalogue, analysis.findings, cluster); !others.empty())
@@ -113,12 +124,11 @@ std::string Legend(const model::Findings& findings) {
     return !outage.diagnosis && !model::IsHeldTest(outage.setup);
   }));
   return fmt::format(
-      "\nConfirmed: soak trials reproduced this outage. {}Plausible: tests showed each edge of a cycle "
+      "\nConfirmed: CSnake reproduced this outage. {}Plausible: tests showed each edge of a cycle "
       "that "
       "leads back to its first fault. {}More: csnake show ID\n{}",
-      CountByStatus(findings).at("conditional") > 0
-          ? "Conditional: they did so under the stress setting that it names. "
-          : "",
+      CountByStatus(findings).at("conditional") > 0 ? "Conditional: it did so under the stress setting that it names. "
+                                                    : "",
       waiting > 0 ? fmt::format("{} of these {} still to be put to the test. ", waiting, waiting == 1 ? "is" : "are")
                   : "",
       open > 0
