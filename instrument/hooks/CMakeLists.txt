@@ -4,7 +4,7 @@ find_package(Threads REQUIRED)
 # needs it names it by its path, and no run path of the target is touched. It stays when the library that brought it goes,
 # because threads and forks call into it until the process ends.
 set(sources contexts.c costs.c environment.c events.c faults.c holds.c files.c library.c margins.c modules.c page.c real_time.c spool.c starts.c)
-list(APPEND sources filter.c processes.c sandbox.c system.c timers.c)
+list(APPEND sources branches.c filter.c processes.c sandbox.c system.c timers.c)
 add_library(csnake_rt STATIC ${sources} entries.c)
 target_compile_definitions(csnake_rt PRIVATE CSNAKE_FOR_PROGRAMS)
 add_library(csnake_rt_shared SHARED ${sources})

@@ -31,6 +31,7 @@ static void Start(void) {
   const int error = csnake_page_open(directory);
   csnake_spool_open(directory);
   if (csnake_follows()) csnake_margins_open(directory);
+  if (csnake_follows()) csnake_branches_open(directory);
   errno = error;
   if (error && csnake_recording()) csnake_complain("cannot share", directory, "this process records, but no fault of its run is made in it");
 }

@@ -147,6 +147,10 @@ void csnake_done_outlined(csnake_u64* slot);
 void csnake_tick(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken,
                  csnake_u64* slot);
 
+/* Not 0 in a run that counts the outcomes of branches (branch_table.h). */
+extern int csnake_counts_branches;
+void csnake_branch_outlined(csnake_u64 function, csnake_u64 bit, int value);
+
 /* Test harness: the armed window is between these two. They nest; the outermost pair counts. */
 void csnake_body_begin(void);
 void csnake_body_end(void);
@@ -263,9 +267,14 @@ CSNAKE_INLINE void csnake_note(csnake_path* path, csnake_frame* frame, csnake_u6
   if (path->first != before || bit > CSNAKE_LOW || noted != ~(csnake_u64)0) csnake_show(path, frame);
 }
 
+CSNAKE_SELDOM csnake_branch_seldom(csnake_u64 function, csnake_u64 bit, int value) {
+  csnake_branch_outlined(function, bit, value);
+}
+
 /* Notes the outcome of branch `bit`. A value of 2 or 3 was forced (to 0 or 1): such an outcome is no evidence. */
 CSNAKE_CALLED CSNAKE_BOOL csnake_branch(csnake_path* path, csnake_frame* frame, csnake_u64 bit, int value) {
   if (!bit) return value & 1;
+  if (__builtin_expect(csnake_counts_branches, 0)) csnake_branch_seldom(path->function, bit, value);
   if (frame && value == 1) {
     csnake_note(path, frame, bit, ~(csnake_u64)0);
     __atomic_signal_fence(__ATOMIC_RELEASE); /* Keeps the outcomes apart, so that each stores constants. */

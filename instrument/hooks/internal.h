@@ -97,6 +97,10 @@ void csnake_faults_after_fork(void);
 /* events.c: in the child of fork the test's body goes on, but it is the parent that ends it. */
 void csnake_body_after_fork(void);
 
+/* branches.c: once a process, maps the table of branches if `directory` has one; and in the child of fork. */
+void csnake_branches_open(const char* directory);
+void csnake_branches_after_fork(void);
+
 /* margins.c: once a process, maps the table of margins if `directory` has one. */
 void csnake_margins_open(const char* directory);
 /* Whether the comparison that this thread has just made reached the lowered limit, which then gives its site `outcome`. */

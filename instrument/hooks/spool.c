@@ -476,6 +476,7 @@ static void AfterForkInChild(void) {
   csnake_faults_after_fork();
   csnake_body_after_fork();
   csnake_page_join();
+  csnake_branches_after_fork();
   csnake_busy = 0;
   csnake_forget_memos(); /* Slots lose their states. */
   if (csnake_recording()) RecordAfterFork();
