@@ -13,6 +13,7 @@
 
 #include "campaign/soaks/put_to_test.h"
 #include "campaign/soaks/soak_story.h"
+#include "campaign/strikes/strike_findings.h"
 #include "campaign/tests/exclusions.h"
 #include "fca/calibration.h"
 #include "fca/edges.h"
@@ -29,6 +30,7 @@
 #include "solver/compatibility.h"
 #include "stitcher/cycles.h"
 #include "stitcher/join.h"
+#include "store/campaign/strikes.h"
 #include "store/campaign/usual.h"
 
 namespace csnake::campaign {
@@ -160,6 +162,11 @@ Result<Analysis> Analyze(const store::Campaign& campaign, const config::Config& 
   stitcher::JoinFindings(analysis->catalogue, analysis->findings);
   AddWhyPlausible(view.trials, *sweeps, analysis->findings);
   analysis->soak_trials = std::move(view.trials);
+  auto strikes = store::ReadStrikes(campaign);
+  if (!strikes) return std::unexpected(strikes.error());
+  AddStrikeFindings(analysis->catalogue, strikes->findings, analysis->findings);
+  analysis->strikes = static_cast<size_t>(std::ranges::count_if(
+      strikes->results, [](const model::StrikeResult& one) { return one.outcome != model::StrikeOutcome::kNotMade; }));
   return analysis;
 }
 

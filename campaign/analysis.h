@@ -29,6 +29,7 @@ struct Analysis : store::StoredAnalysis {
   std::string campaign;  // Identifies the runs: project, seed and time of creation.
   double wall_s = 0;     // That its runs took.
   size_t trials = 0;     // Soak trials that were made.
+  size_t strikes = 0;    // The same of strikes.
   // All stored trials, also the skipped ones. Readers of the findings take these, so that both agree.
   std::vector<model::Trial> soak_trials = {};
 };

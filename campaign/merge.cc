@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
 #include <vector>
 
 #include "campaign/impact/stale.h"
 #include "store/campaign/diagnoses.h"
+#include "store/campaign/strikes.h"
 #include "store/campaign/sweeps.h"
 #include "store/campaign/trial_key.h"
 
@@ -154,6 +156,22 @@ Result<void> MergeDiagnoses(const store::Campaign& in, store::Campaign& out) {
   return store::WriteDiagnoses(*all, out);
 }
 
+// Two shards may have found one failure, each in a test of its own.
+Result<void> MergeStrikes(const store::Campaign& in, store::Campaign& out) {
+  auto all = store::ReadStrikes(out);
+  const auto added = store::ReadStrikes(in);
+  if (!all || !added) return std::unexpected(all ? added.error() : all.error());
+  auto made = all->results | std::views::transform(&model::StrikeResult::strike) | std::ranges::to<std::set>();
+  for (const model::StrikeResult& one : added->results)
+    if (made.insert(one.strike).second) all->results.push_back(one);
+  for (const model::StrikeFinding& one : added->findings)
+    if (!std::ranges::contains(all->findings, one.fingerprint, &model::StrikeFinding::fingerprint))
+      all->findings.push_back(one);
+  all->again.append_range(added->again);
+  std::erase_if(all->again, [&](const model::Strike& strike) { return !made.insert(strike).second; });
+  return store::WriteStrikes(*all, out);
+}
+
 }  // namespace
 
 Result<Merged> Merge(const store::Campaign& in, const std::string& name, store::Campaign& out) {
@@ -173,6 +191,7 @@ Result<Merged> Merge(const store::Campaign& in, const std::string& name, store::
   if (!trials) return std::unexpected(trials.error());
   merged.trials = *trials;
   if (auto good = MergeDiagnoses(in, out); !good) return std::unexpected(good.error());
+  if (auto good = MergeStrikes(in, out); !good) return std::unexpected(good.error());
   const auto sweeps = store::ReadSweeps(in);
   if (!sweeps) return std::unexpected(sweeps.error());
   if (auto good = store::WriteSweeps(*sweeps, out); !good) return std::unexpected(good.error());

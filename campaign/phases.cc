@@ -11,6 +11,7 @@
 #include "campaign/impact/work_tree.h"
 #include "campaign/renew.h"
 #include "campaign/tuning.h"
+#include "store/campaign/strikes.h"
 
 namespace csnake::campaign {
 namespace {
@@ -25,6 +26,7 @@ constexpr int64_t kWorthHoldingNs = 300 * kSecond;
 void AddEarlier(const runner::Summary& earlier, runner::Summary& later) {
   later.profile_runs += earlier.profile_runs;
   later.injection_runs += earlier.injection_runs;
+  later.crashed_runs += earlier.crashed_runs;
   later.stored_before = earlier.stored_before;
   for (const auto& [loss, times] : earlier.losses) later.losses[loss] += times;
 }
@@ -51,10 +53,64 @@ class Phases {
  private:
   Result<CampaignReport> Work() {
     const bool soaks = options_.with_soaks && !config_.soaks.empty();
+    const bool only_strikes = options_.striking == Striking::kOnly;
+    if (auto good = Strikes(budget_.time_ns / (only_strikes ? 1 : soaks ? 4 : 2)); !good)
+      return std::unexpected(good.error());
+    if (only_strikes || report_.interrupted || HasFound()) return std::move(report_);
+    auto report = AfterStrikes(soaks);
+    if (!report) return report;
+    report_ = *std::move(report);
+    if (report_.strikes && !report_.strikes->complete && !report_.interrupted && HasTimeLeft())
+      if (auto good = Strikes(budget_.time_ns > 0 ? left_ns() : 0); !good) return std::unexpected(good.error());
+    return std::move(report_);
+  }
+
+  bool HasFound() const { return options_.strikes.until_found && report_.strikes && report_.strikes->found > 0; }
+
+  // A budget of runs, a choice of faults and a cluster are all meant for experiments.
+  bool Explores() const {
+    const Aim& aim = options_.tests.aim;
+    return options_.striking == Striking::kOnly ||
+           (options_.striking == Striking::kOn && budget_.runs == 0 && aim.kind.empty() && aim.file.empty() &&
+            aim.function.empty() && aim.faults.empty() && options_.tests.cluster == nullptr);
+  }
+
+  // What keeps the tests from running at all is told by the experiments that follow.
+  Result<void> Strikes(int64_t time_ns) {
+    const bool is_alone = options_.striking == Striking::kOnly;
+    if (!is_alone && (options_.striking == Striking::kOff || config_.tests.empty())) return {};
+    const auto stored = store::ReadStrikes(campaign_);
+    if (!stored) return std::unexpected(stored.error());
+    if (!Explores() && stored->again.empty()) return {};
+    const steady_clock::time_point begin = steady_clock::now();
+    StrikeOptions& options = options_.strikes;
+    options.run = options_.tests.run;
+    options.budget_ns = time_ns;
+    options.shard = options_.tests.aim.shard;
+    options.only_again = !Explores();
+    auto made = RunStrikes(config_, options, campaign_, sink_, stop_);
+    struck_ns_ += std::chrono::nanoseconds(steady_clock::now() - begin).count();
+    if (!made && (is_alone || (made.error().code != Code::kUnavailable && made.error().code != Code::kNothingToTest)))
+      return std::unexpected(made.error());
+    if (!made) {
+      if (made.error().code == Code::kUnavailable)
+        sink_.OnMessage(runner::Severity::kWarning, "no strikes: " + made.error().message);
+      return {};
+    }
+    made->made += report_.strikes ? report_.strikes->made : 0;
+    report_.interrupted = made->interrupted;
+    report_.strikes = *std::move(made);
+    return {};
+  }
+
+  // Of a part of the budget. It stays above 0, which would mean no limit.
+  int64_t LessStrikes(int64_t time_ns) const { return time_ns > 0 ? std::max<int64_t>(1, time_ns - struck_ns_) : 0; }
+
+  Result<CampaignReport> AfterStrikes(bool soaks) {
     if (options_.with_soaks && !soaks && !options_.takes_over && options_.since.empty() && budget_.runs == 0)
       return TestsAndHeldTests();
-    if (auto good = Tests(soaks ? budget_.time_ns / 2 - later_ns() : budget_.time_ns, soaks || renewal_.only); !good)
-      return std::unexpected(good.error());
+    const int64_t time_ns = LessStrikes(soaks ? budget_.time_ns / 2 - later_ns() : budget_.time_ns);
+    if (auto good = Tests(time_ns, soaks || renewal_.only); !good) return std::unexpected(good.error());
     if (!soaks || report_.interrupted) return std::move(report_);
     Soaks();
     if (report_.interrupted || report_.failed || report_.tests.complete || budget_.runs > 0 || EndsWithSoaks() ||
@@ -65,14 +121,14 @@ class Phases {
     return std::move(report_);
   }
 
-  // Without a soak, only a held test can confirm a finding. Those trials take minutes, so a short budget keeps no time
+  // Without a soak, only a held test can confirm a stitched cycle. Those trials take minutes, so a short budget keeps no time
   // for them. A first short round of experiments mostly shows the loops that grow. Each further one takes half of the
   // time that is left.
   Result<CampaignReport> TestsAndHeldTests() {
     options_.tests.campaign_ns = budget_.time_ns;
     for (bool is_last = false; !is_last;) {
       is_last = budget_.time_ns == 0 || left_ns() < kWorthHoldingNs;
-      const int64_t time_ns = !tested_ && is_last ? budget_.time_ns
+      const int64_t time_ns = !tested_ && is_last ? LessStrikes(budget_.time_ns)
                               : is_last           ? left_ns()
                                                   : left_ns() / (tested_ ? 2 : 3);
       if (auto good = Tests(time_ns, false); !good) return std::unexpected(good.error());
@@ -208,6 +264,7 @@ class Phases {
   runner::ProgressSink& sink_;
   const std::atomic<int>& stop_;
   const steady_clock::time_point begin_ = steady_clock::now();
+  int64_t struck_ns_ = 0;
   Renewal renewal_;
   std::vector<model::Trigger> order_;
   CampaignReport report_;

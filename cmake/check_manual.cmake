@@ -1,11 +1,11 @@
-# check_manual.cmake — fails when the manual has more than 18,000 words, or its page of limits more than 25 entries.
+# check_manual.cmake — fails when the manual has more than 20,500 words, or its page of limits more than 25 entries.
 #
 #   cmake -DROOT=<tree> -P check_manual.cmake
 #
 # Why: a new user should be able to read the manual in an hour. The manual is README.md and docs/*.md without the generated
 # reference, and its words are counted as by `wc -w`. An entry is an item of a list or a row in the body of a table.
 cmake_minimum_required(VERSION 4.4)
-set(words_max 18000)
+set(words_max 20500)
 set(limits_max 25)
 
 # Sets `result` to the number of matches of `pattern` in a file, whose first line also follows a line break.

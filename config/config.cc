@@ -39,6 +39,7 @@ std::string Print(const Test& test) {
   text += Join(test.env);
   if (!test.match.empty()) text += " match=" + test.match;
   if (!test.private_paths.empty()) text += " private=" + Join(test.private_paths);
+  if (!test.work.empty()) text += " work=" + Join(test.work);
   return test.cpus == 1 ? text : text + " cpus=" + std::to_string(test.cpus);
 }
 

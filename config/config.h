@@ -41,6 +41,7 @@ struct Test {
   // Of list: the command that prints a name in each line; `match` picks it out.
   std::vector<std::string> list = {};
   std::vector<std::string> private_paths = {};  // Each run gets its own copy of these; relative to root.
+  std::vector<std::string> work = {};           // A command that gives the servers work during a strike.
 
   bool operator==(const Test&) const = default;
 };

@@ -19,6 +19,8 @@ target_sources(csnake_runner PRIVATE system/added_loads.cc system/questions.cc s
 target_sources(csnake_runner PRIVATE system/server_folder.cc process/shared_memory.cc system/soak_activity.cc system/soak_signals.cc)
 target_sources(csnake_runner PRIVATE health/durations.cc system/folder_watch.cc system/kept_logs.cc health/signal_reader.cc health/metric_reader.cc)
 target_sources(csnake_runner PRIVATE intercept/keeper/raw_waits.cc process/output.cc process/suspensions.cc system/log_tally.cc system/open_files.cc)
+set(strikes tests/strikes/branch_counts.cc tests/strikes/strike_run.cc tests/strikes/test_servers.cc)
+target_sources(csnake_runner PRIVATE ${strikes})
 set(examine examine/connections.cc examine/follower.cc examine/go_names.cc examine/log_join.cc examine/sampler.cc examine/sockets.cc
             examine/symbols.cc examine/tracer.cc examine/unwinder.cc system/examination.cc)
 target_sources(csnake_runner PRIVATE ${examine})
@@ -46,7 +48,7 @@ target_include_directories(csnake-scrape PRIVATE ${PROJECT_SOURCE_DIR})
 install(TARGETS csnake-scrape RUNTIME)
 
 add_dependencies(csnake_runner csnake-relay csnake-scrape csnake-supervisor csnake_activity csnake_simulated csnake_trace)
-csnake_batch(csnake_runner 8 tests/adapters/catch2.cc intercept/keeper/simulated_clock.cc tests/held/held_run.cc health/health_readers.cc health/numbers.cc system/questions.cc system/soak.cc system/verify.cc ${examine})
+csnake_batch(csnake_runner 8 tests/adapters/catch2.cc intercept/keeper/simulated_clock.cc tests/held/held_run.cc health/health_readers.cc health/numbers.cc system/questions.cc system/soak.cc system/verify.cc ${examine} ${strikes})
 
 include(intercept/preloaded.cmake)
 add_subdirectory(intercept/activity)

@@ -10,7 +10,7 @@
 
 namespace csnake::runner {
 
-enum class Phase { kListing, kProfile, kPlan, kInjection, kRepeats, kSoak };
+enum class Phase { kListing, kProfile, kPlan, kInjection, kRepeats, kSoak, kStrikes };
 
 // What was begun last: a test or a soak, and what is done to it.
 struct Attempt {

@@ -16,7 +16,7 @@ target_sources(csnake_store PRIVATE upgrade/campaign.cc upgrade/catalogue.cc upg
 # What spares reading the runs again.
 target_sources(csnake_store PRIVATE campaign/usual.cc campaign/internal/cache_file.cc campaign/internal/run_index.cc)
 # Records for the verdict.
-target_sources(csnake_store PRIVATE committed/folder_lock.cc campaign/diagnoses.cc campaign/retries.cc campaign/sweeps.cc campaign/unexplained.cc)
+target_sources(csnake_store PRIVATE committed/folder_lock.cc campaign/diagnoses.cc campaign/retries.cc campaign/strikes.cc campaign/sweeps.cc campaign/unexplained.cc)
 target_sources(csnake_store PRIVATE programs/libtool.cc spool/server_traces.cc)
 target_link_libraries(csnake_store PRIVATE PkgConfig::LIBELF fmt::fmt)
 csnake_batch(csnake_store 6 spool/spool_reader.cc campaign/analysis_cache.cc)

@@ -9,6 +9,7 @@
 #include "campaign/impact/stale.h"
 #include "gate/rules/gaps.h"
 #include "gate/rules/times.h"
+#include "model/figures.h"
 #include "model/trials/held_test.h"
 
 namespace csnake::campaign {
@@ -74,7 +75,8 @@ Result<Assessment> Assess(const config::Config& config, const gate::Known& known
                           .has_bounds_or_guards = HasBounds(config) || !committed->guards.empty(),
                           .has_tests = !config.tests.empty(),
                           .has_held_tests = std::ranges::any_of(assessment.now.analysis.soak_trials, model::IsHeldTest,
-                                                                &model::Trial::setup)};
+                                                                &model::Trial::setup),
+                          .has_strikes = assessment.now.analysis.strikes > 0};
   if (const std::string why = gate::WhyNothingCanFail(means, rules); !why.empty())
     gate::AddGap(why, assessment.judgement);
   for (const std::string& gap : StressGaps(config, *assessment.judgement.basis))
@@ -83,6 +85,9 @@ Result<Assessment> Assess(const config::Config& config, const gate::Known& known
     if (!damage.setup.condition.IsNone())
       assessment.judgement.notes.push_back("a permanent failure under stress, which fails no gate: " +
                                            wording.damage(assessment.now.analysis.catalogue, damage));
+  if (const size_t strikes = assessment.now.analysis.strikes; strikes > 0)
+    assessment.judgement.notes.push_back("the verdict also rests on " + model::Counted(strikes, "strike") +
+                                         " in the tests");
   if (!assessment.now.analysis.findings.complete)
     assessment.judgement.notes.emplace_back("the search for cycles reached its bound: there may be more findings");
   if (!belongs) {

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <span>
 
+#include "campaign/strikes/strike_findings.h"
 #include "config/input/limits.h"
 #include "config/input/text.h"
 #include "config/soaks/schedule.h"
@@ -14,6 +15,7 @@
 #include "soak/axes/capacity.h"
 #include "soak/evidence/background.h"
 #include "soak/evidence/trials.h"
+#include "store/campaign/strikes.h"
 
 namespace csnake::campaign {
 namespace {
@@ -32,6 +34,16 @@ Result<void> CheckTried(const store::Campaign& campaign, const gate::Tried& trie
                                      workloads->front().excluded + "; `csnake profile` lists them all");
   return Fail(Code::kNothingToTest,
               "the stored campaign has no injected fault and no finished trial yet; `csnake run` makes them");
+}
+
+Result<void> AddStrikes(const store::Campaign& campaign, const model::Catalogue& catalogue, gate::Tried& tried) {
+  const auto strikes = store::ReadStrikes(campaign);
+  if (!strikes) return std::unexpected(strikes.error());
+  for (const model::StrikeResult& one : strikes->results) {
+    const model::Trial trial{.setup = SetupOfStrike(one.strike), .trigger = TriggerOfStrike(catalogue, one.strike)};
+    if (one.outcome == model::StrikeOutcome::kRecovered) tried.survived.push_back(gate::RecoveryOf(catalogue, trial));
+  }
+  return {};
 }
 
 gate::RateCapacities RateCapacitiesOf(std::span<const model::Trial> trials) {
@@ -101,7 +113,9 @@ Result<Now> ReadNow(const store::Campaign& campaign, const config::Config& confi
   auto tried = gate::ReadTried(campaign, trials, RateCapacitiesOf(trials));
   if (!tried) return std::unexpected(tried.error());
   now.tried = *std::move(tried);
-  if (auto good = CheckTried(campaign, now.tried); !good) return std::unexpected(good.error());
+  if (auto good = AddStrikes(campaign, now.analysis.catalogue, now.tried); !good) return std::unexpected(good.error());
+  if (auto good = CheckTried(campaign, now.tried); !good && now.analysis.strikes == 0)
+    return std::unexpected(good.error());
   now.cells = gate::CellsOf(now.analysis.catalogue, now.analysis.findings.survival);
   now.stories = gate::StoriesOf(now.analysis.catalogue, now.analysis.findings, wording);
   gate::RelateToDamage(now.tried.stayed, KillsOf(config), now.stories);

@@ -7,6 +7,7 @@
 
 #include "campaign/gating/project.h"
 #include "campaign/soaks/soak_campaign.h"
+#include "campaign/strikes/strike_campaign.h"
 #include "campaign/tests/experiments.h"
 #include "soak/run/real_world.h"
 #include "store/campaign/retries.h"
@@ -18,9 +19,23 @@ using model::Result;
 using store::Retry;
 using Outcome = Retry::Outcome;
 
+Result<Retry> StrikeAgain(const Workplace& place, const model::SoakSetup& setup, const model::Trigger& trigger,
+                          const std::string& id) {
+  constexpr int kTries = 8;  // It may be a race.
+  Retry retry{id, Outcome::kCannot, "the test did not reach the point of its strike"};
+  int tries = 0;
+  const auto note = [&](model::StrikeOutcome outcome, bool is_same) {
+    if (is_same || outcome == model::StrikeOutcome::kRecovered)
+      retry = {id, is_same ? Outcome::kHappened : Outcome::kDidNot};
+    return !is_same && ++tries < kTries;
+  };
+  return RepeatStrike(place.config, place.campaign, setup, trigger, note, place.stop).transform([&] { return retry; });
+}
+
 // The setup brings its condition along, also for the control.
 Result<Retry> TriggerAgain(const Workplace& place, const Now& now, const model::SoakSetup& setup,
                            const model::Trigger& trigger, model::Clock seen, const std::string& id) {
+  if (model::IsOfStrike(setup)) return StrikeAgain(place, setup, trigger, id);
   soak::Sites sites(place.config.root,
                     {.targets = {}, .catalogue = now.analysis.catalogue, .across = {}, .binaries = {}});
   const auto make = soak::TrialMaker(place.config, sites, soak::ClockToRepeat(place.config, seen), place.stop,
@@ -79,7 +94,8 @@ Result<void> RetryFatal(const Workplace& place, Assessment& assessment, bool has
   for (gate::Finding& finding : assessment.judgement.findings) {
     if (!finding.fatal || !finding.now) continue;
     // A gate that does not judge conditional outages keeps the old trials under stress, so they are not of just now.
-    if (has_made_trials && finding.story.margin && !finding.damage && !gate::OutlastsStress(finding.story)) {
+    if (has_made_trials && finding.story.margin && finding.story.margin->soak.held_test.empty() && !finding.damage &&
+        !gate::OutlastsStress(finding.story)) {
       Apply(retries.emplace_back(finding.story.id, Outcome::kHappened), finding);
       continue;
     }

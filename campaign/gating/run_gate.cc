@@ -46,6 +46,9 @@ Result<CampaignReport> TryCampaign(const Workplace& place, const gate::Known& kn
   if (!committed) return std::unexpected(committed.error());
   if (!asked.Tries()) return {};
   CampaignOptions options{.since = asked.since, .takes_over = true, .scenarios = ScenarioFinder(*std::move(committed))};
+  // Without a soak, only a strike can confirm a failure.
+  if (place.config.soaks.empty() && std::ranges::contains(place.config.gate.fail_on, "new-confirmed"))
+    options.striking = Striking::kOn;
   options.tests.budget = asked.budget.value_or(config::Budget{});
   options.tests.aim.shard = asked.shard;
   options.tests.cluster = place.cluster;

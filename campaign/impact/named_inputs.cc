@@ -38,6 +38,7 @@ uint64_t HashOf(const std::vector<config::Test>& tests) {
   for (const config::Test& test : tests) {
     uint64_t hash = HashOf(Words{test.adapter, test.name, test.binary, test.dir, test.match}, model::kHashSeed);
     if (!test.private_paths.empty()) hash = HashOf(test.private_paths, hash);
+    if (!test.work.empty()) hash = HashOf(test.work, hash);
     sum += HashOf(test.env, HashOf(test.list, HashOf(test.run, hash)));
   }
   return sum;

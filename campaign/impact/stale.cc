@@ -15,6 +15,7 @@
 #include "model/trials/held_test.h"
 #include "runner/programs.h"
 #include "runner/tests/project.h"
+#include "store/campaign/strikes.h"
 #include "store/campaign/sweeps.h"
 
 namespace csnake::impact {
@@ -268,6 +269,8 @@ Result<Names> ForgetStale(const Stale& stale, const config::Config& config, stor
   };
   if (stale.tests || !tests.empty())
     if (auto good = campaign.ForgetTrials(is_of_changed_test); !good) return std::unexpected(good.error());
+  if (stale.tests || !tests.empty())
+    if (auto good = store::OutdateStrikes(campaign); !good) return std::unexpected(good.error());
   if (auto good = ForgetTrials(trials, stale, campaign, sink); !good) return std::unexpected(good.error());
   const bool no_trials = !trials.empty() || (!stale.soaks.empty() && stale.soaks.size() == stale.stored.soaks.size());
   store::Inputs inputs = Renewed(stale, !tests.empty() && tests.size() == workloads->size(), no_trials);

@@ -55,11 +55,12 @@ std::string Summary(const campaign::Analysis& analysis) {
   }));
   const std::string found = report::Counted(findings.ReportedClusters() - notes, "finding") +
                             (notes > 0 ? " and " + report::Counted(notes, "note") : "");
-  if (analysis.experiments == 0 && analysis.trials > 0)
+  if (analysis.experiments == 0 && analysis.trials + analysis.strikes > 0)
     return fmt::format(
         "{}{} from {}\n", found,
         findings.damage.empty() ? "" : " and " + report::Counted(findings.damage.size(), "permanent failure"),
-        report::Counted(analysis.trials, "soak trial"));
+        analysis.trials > 0 ? report::Counted(analysis.trials, "soak trial")
+                            : report::Counted(analysis.strikes, "strike"));
   return fmt::format(
       "{}, and {} more that are doubtful, damped or recover; {} among {}, from {} experiments ({} "
       "statistical tests){}\n",

@@ -8,6 +8,7 @@
 
 #include "campaign/analysis.h"
 #include "campaign/gating/known.h"
+#include "campaign/strikes/strike_campaign.h"
 #include "cli/command.h"
 #include "cli/files.h"
 #include "cli/terminal/interrupt.h"
@@ -31,7 +32,8 @@ class ReproCommand final : public Command {
  public:
   const char* name() const override { return "repro"; }
   const char* help() const override {
-    return "Reproduce a finding: the soak trial of an outage or a permanent failure, or the exact commands of its "
+    return "Reproduce a finding: the soak trial or strike of an outage or a permanent failure, or the exact commands "
+           "of its "
            "experiments";
   }
   const char* example() const override { return "csnake repro a3f1/0 --times 5"; }
@@ -85,6 +87,7 @@ class ReproCommand final : public Command {
     for (const model::Cluster& cluster : analysis->findings.clusters)
       if (edge < 0 && cluster.confirmation && &analysis->findings.cycles[cluster.cycles.front()] == *cycle) {
         const model::Confirmation& outage = analysis->findings.confirmations[*cluster.confirmation];
+        if (model::IsOfStrike(outage.setup)) return StrikeAgain(*config, **campaign, outage.setup, outage.trigger);
         model::Trial shown =
             ShownIn(*analysis, {.setup = outage.setup, .trigger = outage.trigger, .health = outage.health});
         shown.clock = outage.clock;
@@ -122,7 +125,26 @@ class ReproCommand final : public Command {
       return Report({model::Code::kNotFound,
                      "this permanent failure is now the finding " + now->stories[*story].id + "; give that id"});
     const model::Damage damage = gate::DamageOf(findings)[*story - findings.clusters.size()];
+    if (model::IsOfStrike(damage.setup)) return StrikeAgain(config, campaign, damage.setup, damage.trigger);
     return Again(config, now->analysis, ShownIn(now->analysis, {.setup = damage.setup, .trigger = damage.trigger}));
+  }
+
+  int StrikeAgain(const config::Config& config, const store::Campaign& campaign, const model::SoakSetup& setup,
+                  const model::Trigger& trigger) const {
+    if (hold_) return Report({model::Code::kInvalidArgument, "--hold takes a finding that a soak has shown"});
+    Print(fmt::format("# {}: {}\n", report::OneLine(report::NameOf(setup)),
+                      report::OneLine(report::NameOf(trigger, {}))));
+    if (times_ == 0) return kPass;
+    CatchInterrupts();
+    int made = 0;
+    const auto tell = [&](model::StrikeOutcome outcome, bool is_same) {
+      Print(fmt::format("# run {} of {}: {}{}\n", ++made, times_, model::ToWords(outcome),
+                        model::IsFailure(outcome) && !is_same ? ", but not as in the finding" : ""));
+      std::fflush(stdout);
+      return made < times_;
+    };
+    const auto repeated = campaign::RepeatStrike(config, campaign, setup, trigger, tell, Interrupted());
+    return repeated ? kPass : Report(repeated.error());
   }
 
   // The stored trial that has shown an outage tells how to judge another instance.

@@ -29,8 +29,17 @@ const char* ToWord(runner::Phase phase) {
       return "repeated runs";
     case runner::Phase::kSoak:
       return "soak trials";
+    case runner::Phase::kStrikes:
+      return "strikes";
   }
   return "";
+}
+
+// Each baseline run and each recovery adds to the plan, so it has no total.
+std::string StrikesLine(const runner::Progress& p) {
+  return fmt::format("strikes: {} made, {} elapsed{}; {}", p.done, FormatTime(p.elapsed_ns),
+                     p.has_budget ? ", " + FormatTime(p.remaining_ns) + " left for them" : "",
+                     report::OneLine(p.doing));
 }
 
 // The number of planned trials grows with what the others show, so a budget tells the progress better.
@@ -105,7 +114,7 @@ void ProgressLine::OnProgress(const runner::Progress& progress) {
   const std::scoped_lock lock(mutex_);
   const auto now = std::chrono::steady_clock::now();
   runner::Progress p = progress;
-  if (budget_ns_ > 0) {
+  if (budget_ns_ > 0 && p.phase != runner::Phase::kStrikes) {
     p.has_budget = true;
     p.elapsed_ns = std::chrono::nanoseconds(now - begin_).count();
     p.remaining_ns = std::max<int64_t>(0, budget_ns_ - p.elapsed_ns);
@@ -117,7 +126,9 @@ void ProgressLine::OnProgress(const runner::Progress& progress) {
   if (now - last_ < pause && !(changed && terminal_) && p.phase == phase_) return;
   phase_ = p.phase;
   last_ = now;
-  std::string line = p.phase == runner::Phase::kSoak ? SoakLine(p) : RunsLine(p);
+  std::string line = p.phase == runner::Phase::kSoak      ? SoakLine(p)
+                     : p.phase == runner::Phase::kStrikes ? StrikesLine(p)
+                                                          : RunsLine(p);
   if (terminal_) {
     line = report::Fold(line, TerminalWidth() - 1);  // A line that wraps cannot be erased.
     line.erase(std::min(line.size(), line.find('\n')));

@@ -12,8 +12,8 @@ namespace {
 
 constexpr std::array<std::string_view, 7> kAdapters = {"gtest", "catch2",  "doctest", "boost",
                                                        "ctest", "command", "list"};
-constexpr std::array<std::string_view, 11> kKeys = {"adapter", "name", "binary", "dir",    "run",    "list",
-                                                    "env",     "cpus", "match",  "config", "private"};
+constexpr std::array<std::string_view, 12> kKeys = {"adapter", "name", "binary", "dir",    "run",     "list",
+                                                    "env",     "cpus", "match",  "config", "private", "work"};
 
 bool NamesTest(const std::vector<std::string>& run) {
   return std::ranges::any_of(run, [](const std::string& argument) {
@@ -73,6 +73,7 @@ model::Result<Test> ReadTest(const Config& config, const input::Node& node) {
   entry.Text("dir", test.dir);
   entry.Texts("run", test.run);
   entry.Texts("list", test.list);
+  entry.Texts("work", test.work);
   entry.Variables("env", test.env);
   // CTest tells its tests the configuration in this variable, and the adapter reads it there.
   if (entry.Has("config")) entry.Text("config", test.env["CMAKE_CONFIG_TYPE"]);

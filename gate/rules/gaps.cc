@@ -96,13 +96,13 @@ std::string WhyNothingCanFail(const Means& means, const Rules& rules) {
   const bool judges_soaks = means.has_bounds_or_guards || rules.Has(kNewConfirmed) || rules.Has(kNewDamage) ||
                             rules.Has(kNewConditional) || rules.Has(kSlowerRecovery);
   if ((means.has_soaks && judges_soaks) || (means.has_tests && rules.Has(kNewPlausible)) ||
-      (means.has_held_tests && rules.Has(kNewConditional)))
+      (means.has_strikes && rules.Has(kNewConfirmed)) || (means.has_held_tests && rules.Has(kNewConditional)))
     return "";
-  return means.has_soaks
-             ? "this gate could not have failed: gate.fail_on has no rule for soaks, and there is no bound "
-               "and no guard; remove gate.fail_on from csnake.yml"
-             : "this gate could not have failed: only a soak can confirm an outage, and csnake.yml has "
-               "none; add a soak, or gate the findings of the tests with `gate: {fail_on: [new-plausible]}`";
+  return means.has_soaks ? "this gate could not have failed: gate.fail_on has no rule for soaks, and there is no bound "
+                           "and no guard; remove gate.fail_on from csnake.yml"
+                         : "this gate could not have failed: csnake.yml has no soak, and no strike was made in its "
+                           "tests; add a soak, give the gate a budget of time, or gate the findings of the tests with "
+                           "`gate: {fail_on: [new-plausible]}`";
 }
 
 std::vector<std::string> UnconfirmedGaps(std::span<const Margin> stayed_down, const Known& known, const Tried& tried,

@@ -22,6 +22,7 @@ struct Means {
   bool has_bounds_or_guards = false;
   bool has_tests = false;
   bool has_held_tests = false;  // The campaign has trials of them.
+  bool has_strikes = false;
 };
 // A gate that no result could fail has checked nothing. Empty: some result could.
 std::string WhyNothingCanFail(const Means& means, const Rules& rules);

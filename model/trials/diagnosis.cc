@@ -15,7 +15,8 @@ std::string_view NameAt(auto value, size_t first, std::initializer_list<std::str
 }  // namespace
 
 std::string_view ToName(StepKind kind) {
-  return NameAt(kind, 1, {"log", "error", "connect", "accept", "close", "closed", "start", "exit", "send", "receive"});
+  return NameAt(kind, 1,
+                {"log", "error", "connect", "accept", "close", "closed", "start", "exit", "send", "receive", "branch"});
 }
 
 std::string_view ToName(Shape shape) {
@@ -23,7 +24,8 @@ std::string_view ToName(Shape shape) {
 }
 
 std::string_view ToName(Twin twin) {
-  return NameAt(twin, 0, {"none", "without_stress", "shorter_trigger", "cured", "control", "first_start"});
+  return NameAt(twin, 0,
+                {"none", "without_stress", "shorter_trigger", "cured", "control", "first_start", "held_control"});
 }
 
 std::string_view ToName(Queue::Kind kind) { return NameAt(kind, 1, {"backlog", "unread", "connections", "signal"}); }

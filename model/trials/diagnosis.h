@@ -41,6 +41,8 @@ enum class StepKind : uint8_t {
   kExit = 8,     // A process ends. `text` is "exit 1" or "signal 9"; empty if nobody has asked.
   kSend = 9,     // It sends data to `peer`.
   kReceive = 10,
+  // In a test with hooks: a condition has an outcome. `text` is its line of source, then " is true" or " is false".
+  kBranch = 11,
 };
 // Of kClose: the node had opened the connection, and has received nothing since it last sent.
 inline constexpr std::string_view kUnanswered = "unanswered";
@@ -80,8 +82,9 @@ enum class Twin : uint8_t {
   kCured = 3,           // In an instance that recovered after the cure.
   kControl = 4,         // In a healthy instance under its load.
   kFirstStart = 5,      // In the first start of the system.
+  kHeldControl = 6,     // In a run of the test that was held at the same point, without the event.
 };
-std::string_view ToName(Twin twin);  // "none", "without_stress", "shorter_trigger", "cured", "control", "first_start".
+std::string_view ToName(Twin twin);  // "none", "without_stress", "shorter_trigger", "cured", "control", and so on.
 
 // Something that healthy instances keep doing, and the failed one has stopped.
 struct MissingActivity {

@@ -12,6 +12,7 @@
 #include "model/runs/activity.h"
 #include "model/runs/process_name.h"
 #include "model/trials/held_test.h"
+#include "model/trials/strike.h"
 #include "report/formats/diagnosis_json.h"
 #include "report/internal/activity_phrase.h"
 #include "report/internal/characters.h"
@@ -195,6 +196,7 @@ Json FaultsJson(const model::Catalogue& catalogue, std::span<const model::Fault>
 Json SettingsJson(const model::SoakSetup& setup) {
   std::map<std::string, std::string> settings = setup.settings;
   if (const auto& held = setup.held) {
+    if (model::IsOfStrike(setup)) return {{"the test", held->test}};
     settings = {{"the test", held->test},
                 {"the loop", model::ToHex(held->loop.value)},
                 {"the iterations", std::to_string(held->iterations)}};

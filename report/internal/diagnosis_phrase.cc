@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
@@ -38,6 +39,13 @@ std::string LifeOfConnection(const model::Step& step) {
 
 std::string DataOf(uint64_t bytes) { return bytes > 0 ? ByteCount(bytes) : "data"; }
 
+std::string BranchPhrase(const model::Step& step) {
+  const size_t outcome = std::min(step.text.rfind(" is "), step.text.size());
+  return fmt::format("finds that {}{}{}", Code(step.text.substr(0, outcome), kSymbolColumns),
+                     Words(step.text.substr(outcome)),
+                     step.stack.empty() ? "" : " in " + FramePhrase(step.stack.front()));
+}
+
 std::string OneOccurrence(const model::Step& step) {
   using enum model::StepKind;
   switch (step.kind) {
@@ -65,6 +73,8 @@ std::string OneOccurrence(const model::Step& step) {
       return "sends " + DataOf(step.sent) + PeerAfter("to", step);
     case kReceive:
       return "receives " + DataOf(step.received) + PeerAfter("from", step);
+    case kBranch:
+      return BranchPhrase(step);
   }
   std::unreachable();
 }
@@ -133,6 +143,8 @@ std::string_view TwinPhrase(model::Twin twin) {
       return "in a healthy instance under load";
     case kFirstStart:
       return "in the first start of the system";
+    case kHeldControl:
+      return "in a run of the test without the event";
   }
   std::unreachable();
 }
@@ -148,7 +160,8 @@ std::string MissingPhrase(const model::MissingActivity& missing) {
                                            : "";
   // The figures of one healthy occurrence say nothing about its absence.
   return fmt::format("{} no longer {} (usually {}{})", NodePhrase(step.node),
-                     StepPhrase({.kind = step.kind, .peer = step.peer, .text = step.text}), usual, last);
+                     StepPhrase({.kind = step.kind, .peer = step.peer, .text = step.text, .stack = step.stack}), usual,
+                     last);
 }
 
 std::string QueuePhrase(const model::Queue& queue) {

@@ -13,7 +13,9 @@
 #include "model/runs/activity.h"
 #include "model/trials/cause.h"
 #include "model/trials/held_test.h"
+#include "model/trials/strike.h"
 #include "report/internal/activity_phrase.h"
+#include "report/internal/diagnosis_phrase.h"
 #include "report/internal/outage_phrase.h"
 #include "report/internal/phrase.h"
 #include "report/internal/vulnerability_phrase.h"
@@ -71,6 +73,11 @@ std::string PartIn(const std::string& name, const Confirmation& outage) {
 
 std::string Title(const Catalogue& catalogue, const Confirmation& outage, bool lasting) {
   const std::optional<model::Fault> cause = model::CauseOf(outage);
+  if (model::IsOfStrike(outage.setup) && outage.diagnosis && !outage.diagnosis->functions.empty()) {
+    const model::Frame& frame = outage.diagnosis->functions.front().stack.front();
+    return fmt::format("{} in {}", outage.is_metastable ? "A recovery keeps failing" : "A recovery stops for good",
+                       lasting ? Code(frame.function) : FramePhrase(frame));
+  }
   if (!cause) return "The system does not recover from " + TriggerPhrase(catalogue, outage.trigger, !lasting);
   const Condition condition = ConditionOf(catalogue, *cause);
   const std::string name = lasting ? fmt::format("{} in {}", condition.noun, condition.function) : condition.Name();
@@ -110,6 +117,7 @@ std::string Symptom(const Catalogue& catalogue, const Confirmation& outage) {
       return after + ", health keeps collapsing and catching up, with a mean of " + figures;
     return after + (health->back ? ", failures keep occurring, though health is " : ", health stays at ") + figures;
   }
+  if (model::IsOfStrike(outage.setup) && !outage.is_metastable) return after + ", the recovery does not go on.";
   if (model::IsHeldTest(outage.setup)) return after + ", the recovery fails and starts over, again and again.";
   if (outage.IsMeasured() && !outage.persists.empty())
     return after + ", failures keep occurring; the soak reports no health.";
@@ -137,6 +145,7 @@ std::string Together(const Catalogue& catalogue, const Confirmation& outage) {
 
 std::string Cause(const Catalogue& catalogue, const Confirmation& outage) {
   const bool open = outage.explanation == model::Explanation::kOpen;
+  if (model::IsOfStrike(outage.setup)) return "The test's driver was held, so nothing else disturbed its servers.";
   if (!outage.prevented_by.empty()) {
     const model::Prevention& line = outage.prevented_by.front();
     const Condition condition = ConditionOf(catalogue, line.fault);

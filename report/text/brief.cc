@@ -13,6 +13,7 @@
 #include "model/trials/cause.h"
 #include "model/trials/diagnosis.h"
 #include "model/trials/held_test.h"
+#include "model/trials/strike.h"
 #include "report/internal/diagnosis_phrase.h"
 #include "report/internal/outage_phrase.h"
 #include "report/internal/phrase.h"
@@ -47,6 +48,8 @@ std::string EffectClause(const Catalogue& catalogue, const Confirmation& outage)
                          Code(std::string(model::OwnerOf(catalogue, rate.fault.site).name)));
   if (HasUnsteadyHealth(outage)) return "health keeps collapsing and catching up";
   if (outage.health && !outage.health->back) return "a part of the health does not come back";
+  if (model::IsOfStrike(outage.setup))
+    return outage.is_metastable ? "the recovery starts over again and again" : "a server stays cut off from the others";
   return "work keeps failing, and is begun again";
 }
 
@@ -150,7 +153,7 @@ Brief BriefFrom(std::string happened, const model::SoakSetup& setup, const model
   const std::string shape = HasShape(diagnosis) || by_ablation.empty() ? ShapeSentences(*diagnosis) : by_ablation;
   return {.happened = std::move(happened),
           .sustains = Sentences({shape, FirstFunctionSentence(*diagnosis)}),
-          .ends = WhatEndsIt(*diagnosis)};
+          .ends = model::IsOfStrike(setup) ? "No remedy is tried in a test." : WhatEndsIt(*diagnosis)};
 }
 
 // The usual fix depends on whether the outage repeats one long recovery, or many small requests.

@@ -6,6 +6,8 @@
 #include <sstream>
 #include <tuple>
 
+#include "model/trials/strike.h"
+
 namespace csnake::report {
 namespace {
 
@@ -65,7 +67,8 @@ const Trial* ControlOf(const Trial& trial, std::span<const Trial> trials) {
 }
 
 std::string ReproCommand(const std::string& id, const model::Confirmation& outage) {
-  return "csnake repro " + id + (outage.clock == model::Clock::kSimulated ? " --clock real" : "");
+  return "csnake repro " + id +
+         (outage.clock == model::Clock::kSimulated && !model::IsOfStrike(outage.setup) ? " --clock real" : "");
 }
 
 std::string ClientRetriesIn(const model::Confirmation& outage, std::span<const Trial> trials) {

@@ -8,6 +8,7 @@
 #include <set>
 #include <span>
 
+#include "model/code/asynchronous.h"
 #include "model/code/work.h"
 #include "model/runs/activity.h"
 #include "report/internal/activity_phrase.h"
@@ -145,6 +146,9 @@ std::string Describe(const model::Catalogue& catalogue, const model::Fault& faul
   if (fault.kind == model::Kind::kNegation && site)
     return fmt::format("`{}` answers {} in {}{}", site->text, fault.value ? "true" : "false",
                        FunctionName(catalogue, fault), place);
+  if (site && model::IsTimer(*site))
+    return fmt::format("the timer of {} {}{}", FunctionName(catalogue, fault), fault.value ? "expires" : "is set",
+                       place);
   if (fault.kind == model::Kind::kDetector && site)
     return fmt::format("the case {}`{}` in {}{}", fault.value ? "" : "not ", site->text, FunctionName(catalogue, fault),
                        place);

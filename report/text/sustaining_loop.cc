@@ -12,6 +12,7 @@
 #include "model/trials/cause.h"
 #include "model/trials/held_test.h"
 #include "model/trials/log_lines.h"
+#include "model/trials/strike.h"
 #include "report/internal/activity_phrase.h"
 #include "report/internal/characters.h"
 #include "report/internal/outage_phrase.h"
@@ -168,7 +169,7 @@ class LoopFinder {
   Node TriggerNode() const {
     const model::Trigger trigger = outage_.trigger;
     const std::string length = trigger.length_ns > 0 ? "for " + FormatSpan(trigger.length_ns) : "once";
-    if (const auto& held = outage_.setup.held)
+    if (const auto& held = outage_.setup.held; held && !model::IsOfStrike(outage_.setup))
       return {Role::kTrigger, "trigger", "a recovery in a test", "", "the test " + OneLine(held->test) + " starts it"};
     if (!trigger.fault) return {Role::kTrigger, "trigger", OneLine(trigger.event), "", "is applied " + length};
     const bool stalls = trigger.fault->kind == model::Kind::kDelay;

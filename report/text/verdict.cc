@@ -69,7 +69,7 @@ std::vector<std::string> NotesOf(const model::Basis& basis) {
 
 std::vector<std::string> Limits(const model::Basis& basis) {
   std::vector<std::string> lines = NotesOf(basis);  // They come first, because a long list is cut short.
-  if (basis.soaks.empty()) lines.emplace_back("csnake.yml names no soak, so no finding can be confirmed");
+  if (basis.soaks.empty()) lines.emplace_back("csnake.yml names no soak, so no system was tried under load");
   if (basis.unprofiled > 0) lines.push_back("never run: " + Counted(basis.unprofiled, "test"));
   if (basis.experiments_left > 0)
     lines.push_back(fmt::format("not run: {} of {}", basis.experiments_left,

@@ -59,12 +59,13 @@ bool IsSentence(std::string_view line) {
 
 }  // namespace
 
-model::Result<std::unique_ptr<Tracer>> Tracer::Make(const std::string& directory, TemplateOf template_of) {
+model::Result<std::unique_ptr<Tracer>> Tracer::Make(const std::string& directory, TemplateOf template_of, Nodes nodes) {
   auto library = FindLibrary(CSNAKE_TRACE_LIBRARY, "a diagnosis needs", directory);
   if (!library) return std::unexpected(library.error());
   std::unique_ptr<Tracer> made(new Tracer);
   made->library_ = *std::move(library);
   made->template_of_ = template_of;
+  made->nodes_ = nodes;
   // Other users cannot follow the link to the spools, and only those who have their path reach what lies there.
   std::error_code error;
   const std::string folder = std::filesystem::weakly_canonical(directory + "/spool", error) / "trace";
@@ -73,6 +74,7 @@ model::Result<std::unique_ptr<Tracer>> Tracer::Make(const std::string& directory
   auto page = MakeSharedPage<csnake_trace>(made->file_ = folder + "/page");
   if (!page) return std::unexpected(page.error());
   made->page_ = *std::move(page);
+  made->page_->lacks_stacks = nodes == Nodes::kProcesses ? 1 : 0;
   return made;
 }
 
@@ -275,6 +277,8 @@ void Tracer::NoteProcesses(const std::map<pid_t, std::string>& nodes, int64_t no
 std::vector<Noted> Tracer::Paired(bool is_relayed) const {
   std::vector<Noted> steps = steps_;
   std::ranges::stable_sort(steps, {}, &Noted::at_ns);
+  if (nodes_ == Nodes::kProcesses)
+    for (Noted& step : steps) step.node = std::to_string(step.process);
   PairConnections(steps, owners_, is_relayed);
   return steps;
 }

@@ -31,9 +31,12 @@ namespace csnake::runner {
 class Tracer {
  public:
   using TemplateOf = std::string (*)(std::string_view line);
+  // kProcesses: each process is a node whose name is its id, and steps have no stacks.
+  enum class Nodes : uint8_t { kGiven, kProcesses };
 
   // `directory` is that of the run. Errors: kUnavailable  the library is missing, or the page cannot be made.
-  static model::Result<std::unique_ptr<Tracer>> Make(const std::string& directory, TemplateOf template_of);
+  static model::Result<std::unique_ptr<Tracer>> Make(const std::string& directory, TemplateOf template_of,
+                                                     Nodes nodes = Nodes::kGiven);
 
   // `command` starts that node. With an empty name, each of its programs is a node. The command has all other libraries.
   void GiveTo(const std::string& node, Command& command);
@@ -95,6 +98,7 @@ class Tracer {
   std::string library_, file_;
   std::shared_ptr<csnake_trace> page_;
   TemplateOf template_of_ = nullptr;
+  Nodes nodes_ = Nodes::kGiven;
   uint64_t read_ = 0;     // Notes.
   uint64_t awaited_ = 0;  // The note that was not finished at the last look.
   std::vector<Source> sources_;

@@ -106,6 +106,7 @@ void AddRules(const TestRules& rules, std::vector<std::string>& environment) {
   if (!rules.refusal.empty()) add("refusal", rules.refusal);
   if (rules.has_steps) add("has_steps", 1);
   for (const std::string& path : rules.private_paths) add("private", path);
+  for (const std::string& word : rules.work) add("work", word);
 }
 
 bool IsRule(std::string_view entry) { return entry.starts_with(kPrefix); }
@@ -128,6 +129,7 @@ TestRules RulesOf(const store::Workload& workload) {
     if (name == "refusal") rules.refusal = value;
     if (name == "has_steps") rules.has_steps = true;
     if (name == "private") rules.private_paths.push_back(value);
+    if (name == "work") rules.work.push_back(value);
   }
   return rules;
 }

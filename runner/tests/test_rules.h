@@ -29,6 +29,7 @@ struct TestRules {
   // The command is a script that runs other entries too, and marks the test's own output with the lines below.
   bool has_steps = false;
   std::vector<std::string> private_paths = {};  // As in private_tree.h.
+  std::vector<std::string> work = {};           // As in config::Test.
 
   bool operator==(const TestRules&) const = default;
 };

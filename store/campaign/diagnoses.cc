@@ -81,7 +81,7 @@ static void Copy(Copying& io, model::StayedDown& value, schema::Diagnosis::Staye
   CSNAKE_FIELD(watched_ns);
 }
 
-static void Copy(Copying& io, model::Diagnosis& value, schema::Diagnosis& stored) {
+void Copy(Copying& io, model::Diagnosis& value, schema::Diagnosis& stored) {
   CSNAKE_FIELD(setup);
   CSNAKE_FIELD(trigger);
   CSNAKE_FIELD(trial_made_ns);

@@ -507,7 +507,7 @@ components:
       type: object
       required: [kind, node, peer, text, words, at_s, age_s, sent, received, times, shared, departs, fails, lines, stack]
       properties:
-        kind: {enum: [log, error, connect, accept, close, closed, start, exit, send, receive], type: string}
+        kind: {enum: [log, error, connect, accept, close, closed, start, exit, send, receive, branch], type: string}
         node: {type: string}
         peer: {description: "The node at the other end, or an empty text.", type: string}
         text: {description: "The template of a log line, the call with its error, the program, the exit status, or unanswered.", type: string}
@@ -537,7 +537,7 @@ components:
         period_s: {description: From one round to the next., type: number}
         rounds: {description: How many were observed., type: integer}
         overlaps: {description: "Many rounds run at once, and failing follows one of them.", type: boolean}
-        twin: {description: Where the healthy round was seen., enum: [none, without_stress, shorter_trigger, cured, control, first_start], type: string}
+        twin: {description: Where the healthy round was seen., enum: [none, without_stress, shorter_trigger, cured, control, first_start, held_control], type: string}
         twin_words: {type: string}
         sentences: {$ref: "#/components/schemas/Sentences"}
         statements:

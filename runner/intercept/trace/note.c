@@ -101,7 +101,7 @@ void Note(struct csnake_note* note) {
   if (note->at_ns == 0) note->at_ns = NowNs();
   if (note->process == 0) note->process = getpid();
   is_unwinding = 1;
-  if (MayUnwind(note)) AddStack(note);
+  if (!page->lacks_stacks && MayUnwind(note)) AddStack(note);
   is_unwinding = 0;
   const uint64_t before = __atomic_fetch_add(&page->begun, 1, __ATOMIC_RELAXED);
   struct csnake_note* const place = &page->notes[before % CSNAKE_TRACE_NOTES];

@@ -76,7 +76,7 @@ Target TargetFor(const Entry& entry, std::string name, std::string binary, std::
   store::Workload workload{std::move(name), test.adapter, std::move(binary), ""};
   workload.arguments = arguments;
   for (const auto& [variable, value] : test.env) workload.environment.push_back(variable + "=" + value);
-  AddRules({.private_paths = test.private_paths}, workload.environment);
+  AddRules({.private_paths = test.private_paths, .work = test.work}, workload.environment);
   if (!test.dir.empty()) workload.directory = AbsolutePath(entry.config, entry.test.dir);
   workload.cpus = test.cpus;
   return {std::move(workload), std::move(arguments), test.cpus};

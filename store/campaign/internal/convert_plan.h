@@ -13,6 +13,7 @@ void Copy(Copying& io, model::LogLine& value, schema::LogLine& stored);
 void Copy(Copying& io, model::Window& value, schema::Window& stored);
 void Copy(Copying& io, model::OwnClocks& value, schema::OwnClocks& stored);
 void Copy(Copying& io, model::Dips& value, schema::Dips& stored);
+void Copy(Copying& io, model::Diagnosis& value, schema::Diagnosis& stored);
 
 inline bool IsKnown(model::TrialRole role, model::Clock clock) {
   return role >= model::TrialRole::kSweep && role <= model::TrialRole::kLogWatch && clock <= model::Clock::kSimulated;

@@ -1,0 +1,4 @@
+all: leader replica
+
+leader replica: %: %.c wire.h
+	$(CC) -O2 -o $@ $<

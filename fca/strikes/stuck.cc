@@ -1,0 +1,122 @@
+#include "fca/strikes/stuck.h"
+
+#include <algorithm>
+#include <array>
+#include <csignal>
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+
+namespace csnake::fca {
+namespace {
+
+using model::HeldWatch;
+using model::StrikeOutcome;
+
+Outcomes InAll(std::span<const Behaviour> controls, Outcomes Behaviour::* member) {
+  Outcomes common = controls.front().*member;
+  for (const Behaviour& control : controls) common = Common(common, control.*member);
+  return common;
+}
+
+// Those of `outcomes` that each control has in more processes than `own` does.
+Outcomes InFewer(Outcomes outcomes, const Behaviour& own, std::span<const Behaviour> controls,
+                 std::map<model::BranchOutcome, int> Behaviour::* member) {
+  const auto count_in = [&](const Behaviour& one, const model::BranchOutcome& outcome) {
+    const auto found = (one.*member).find(outcome);
+    return found == (one.*member).end() ? 0 : found->second;
+  };
+  std::erase_if(outcomes, [&](const model::BranchOutcome& outcome) {
+    return std::ranges::any_of(
+        controls, [&](const Behaviour& control) { return count_in(control, outcome) <= count_in(own, outcome); });
+  });
+  return outcomes;
+}
+
+// A busy control has short windows, and says nothing about what occurs too rarely for them.
+Outcomes RepeatedIn(const HeldWatch& watch, const Behaviour& own, std::span<const Behaviour> controls,
+                    const HealthyTest& healthy) {
+  Outcomes repeated = Without(own.recurring, healthy.usual());
+  if (!own.is_held) return repeated;
+  std::map<model::BranchOutcome, double> hits;
+  for (const model::BranchCount& count : watch.counts)
+    if (Has(repeated, count.at)) hits[count.at] += static_cast<double>(LateHits(watch, count));
+  const Behaviour& longest = *std::ranges::max_element(controls, {}, &Behaviour::late_ns);
+  const double share = longest.is_held ? static_cast<double>(longest.late_ns) / static_cast<double>(own.late_ns) : 1;
+  std::erase_if(repeated, [&](const model::BranchOutcome& one) { return hits[one] * share < 2; });
+  return repeated;
+}
+
+// Another answer to a question that healthy servers keep asking only shows another state. A round runs other code.
+bool HasOwnCode(const Outcomes& repeated, const HealthyTest& healthy) {
+  return std::ranges::any_of(repeated, [&](const auto& one) { return !Has(healthy.usual(), one.Other()); });
+}
+
+// A restart also loses what the test had set at run time, such as the address of a peer.
+bool IsCutOff(const model::Strike& strike, const Behaviour& own, std::span<const Behaviour> controls) {
+  if (std::ranges::contains(strike.events, model::EventKind::kRestart, &model::StrikeEvent::kind)) return false;
+  return std::ranges::any_of(controls.front().talking, [&](const std::string& node) {
+    return !own.talking.contains(node) &&
+           std::ranges::all_of(controls, [&](const Behaviour& control) { return control.talking.contains(node); });
+  });
+}
+
+// An event may lead a server to a fail point that its test has armed. So where the test kills servers, only a signal that
+// a flaw raises counts.
+bool HasFlawedCrash(const HeldWatch& watch, const HealthyTest& healthy) {
+  return std::ranges::any_of(watch.processes, [&](const model::TestProcess& process) {
+    if (process.crash == model::kUnknownSignal) return !healthy.KillsServers();
+    return std::ranges::any_of(std::array{SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE, SIGSEGV, SIGPIPE},
+                               [&](int signal) { return process.crash == "signal " + std::to_string(signal); });
+  });
+}
+
+StrikeVerdict OfCrash(const HeldWatch& watch, const HealthyTest& healthy) {
+  std::set<model::BranchOutcome> signs;
+  for (const model::BranchCount& count : watch.counts)
+    if (!watch.processes[count.process].crash.empty() && count.before.count == 0 && !healthy.WasTaken(count.at))
+      signs.insert(count.at);
+  return {.outcome = StrikeOutcome::kCrashed, .signs = {signs.begin(), signs.end()}};
+}
+
+}  // namespace
+
+StrikeVerdict JudgeStrike(const model::Strike& strike, const HeldWatch& watch, std::span<const Behaviour> controls,
+                          const HealthyTest& healthy) {
+  const Behaviour own = BehaviourOf(watch);
+  if (HasFlawedCrash(watch, healthy) && std::ranges::none_of(controls, &Behaviour::has_crash))
+    return OfCrash(watch, healthy);
+  if (!own.is_held && watch.has_passed) return {};
+  const bool is_whole = own.is_held ? watch.Windows() == model::kWindowEnds.size() && healthy.HasHeldControl()
+                                    : watch.state == HeldWatch::State::kDriven;
+  // A driver that does not wait for its servers may have started or ended another one by then.
+  const bool is_same_point =
+      !own.is_held || 2 * std::ranges::count(controls, own.servers, &Behaviour::servers) >= std::ssize(controls);
+  if (!is_whole || !is_same_point) return {.outcome = StrikeOutcome::kUndecided};
+  const Outcomes lasting = InAll(controls, &Behaviour::recurring);
+  StrikeVerdict verdict{
+      .repeated = RepeatedIn(watch, own, controls, healthy),
+      .stopped = Without(lasting, own.calm),
+      .unreached = InFewer(Without(InAll(controls, &Behaviour::after), lasting), own, controls, &Behaviour::takers)};
+  if (watch.lacks_server && own.fails_to_connect && std::ranges::none_of(controls, &Behaviour::fails_to_connect))
+    return verdict;
+  const size_t fewer = InFewer(Without(lasting, verdict.stopped), own, controls, &Behaviour::keepers).size();
+  if (verdict.repeated.size() >= kTellingOutcomes && HasOwnCode(verdict.repeated, healthy) &&
+      fewer + verdict.stopped.size() + verdict.unreached.size() >= kTellingOutcomes) {
+    verdict.outcome = StrikeOutcome::kRepeats;
+    verdict.signs = verdict.repeated;
+  } else if (own.is_held && verdict.stopped.size() >= kTellingOutcomes && IsCutOff(strike, own, controls)) {
+    verdict.outcome = StrikeOutcome::kWaits;
+    verdict.signs = verdict.stopped;
+  } else if (!own.is_held) {
+    verdict.outcome = StrikeOutcome::kUndecided;
+  }
+  return verdict;
+}
+
+bool HaveSameSigns(const Outcomes& some, const Outcomes& others) {
+  return 2 * Common(some, others).size() >= std::max(some.size(), others.size());
+}
+
+}  // namespace csnake::fca

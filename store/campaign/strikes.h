@@ -1,0 +1,26 @@
+// store/campaign/strikes.h — the strikes that a campaign has made in its tests, and what they found.
+#pragma once
+
+#include <vector>
+
+#include "model/trials/strike.h"
+#include "store/campaign/campaign.h"
+
+namespace csnake::store {
+
+struct Strikes {
+  std::vector<model::StrikeResult> results = {};
+  std::vector<model::StrikeFinding> findings = {};
+  std::vector<model::Strike> again = {};  // They made the findings of an earlier build, and are made first.
+
+  bool operator==(const Strikes&) const = default;
+};
+
+// Of another build than the campaign's, only `again` is left. Errors of all: those of the store.
+model::Result<Strikes> ReadStrikes(const Campaign& campaign);
+// Replaces those that are stored.
+model::Result<void> WriteStrikes(const Strikes& strikes, Campaign& campaign);
+// For when a test has changed and no program has: the same as a new build does.
+model::Result<void> OutdateStrikes(Campaign& campaign);
+
+}  // namespace csnake::store

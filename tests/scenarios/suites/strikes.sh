@@ -1,0 +1,115 @@
+#!/bin/bash
+# strikes.sh loop|others|threads: strikes in examples/stuck-join, and in variants of it.
+# shellcheck source=tests/scenarios/lib.sh
+source "$(dirname "$0")/../lib.sh"
+cp -r "$here/../../examples/stuck-join" "$work/project"
+cd "$work/project"
+
+build() { make -s -B CC=csnake-cc; }
+repair() { patch -s -p1 <forget-transfer.patch; }
+strike() { csnake run --fresh --strikes only --budget all "$@"; }
+first_id() { csnake cycles --json | python3 -c 'import json, sys; print(json.load(sys.stdin)["clusters"][0]["id"])'; }
+
+# shellcheck disable=SC2016  # The backquotes are those of the findings.
+loop() {
+  build
+  expect 0 'found: A recovery keeps failing in `HandleJoin` (leader.c:32)' strike --until-found
+  id=$(first_id)
+  expect 0 '`is_sending_state` is true in `HandleJoin` (leader.c:32) <== departs here, and fails here' csnake show "$id"
+  expect 0 "3 of 3 instances stayed down with the trigger, and 0 of" csnake show "$id"
+  expect 0 "run 1 of 1: a round repeats and fails" csnake repro "$id"
+  expect 2 "a guard needs a soak" csnake guard "$id"
+  for format in html md sarif; do
+    csnake report "--$format=report.$format" >/dev/null
+    grep -q HandleJoin "report.$format" || die "the $format report lacks the failing step"
+  done
+  expect 1 "$id" csnake gate
+  csnake baseline init >/dev/null
+  expect 0 "PASS" csnake gate
+
+  # The gate of the next build makes the same strike again.
+  repair
+  build
+  expect 0 "fixed" csnake gate --budget 5runs
+  expect 0 "done: no cycle found" strike
+  expect 0 "0 strikes made now" csnake run --strikes only --budget all
+}
+
+others() {
+  repair
+  cp leader.c leader.good
+  cp replica.c replica.good
+
+  sed -i 's/^  is_sending_state = false;$/  if (is_sending_state \&\& next_chunk <= kChunks) __builtin_trap();\n&/' leader.c
+  build
+  expect 0 "found: Permanent failure after the event" strike --until-found
+  expect 0 "leader crashes" csnake cycles
+  id=$(csnake cycles | sed -n 's/.*csnake repro \(d-[0-9a-f]*\).*/\1/p')
+  expect 0 "a server crashes" csnake repro "$id"
+  cp leader.good leader.c
+
+  sed -i 's/if (leader >= 0) Follow(leader);/if (leader >= 0) Follow(leader), pause();/' replica.c
+  build
+  expect 0 "found: A recovery stops for good" strike --until-found
+  cp replica.good replica.c
+
+  # The replica retries for ever against a leader that the test has removed.
+  cat >test_join.sh <<'END'
+#!/bin/sh
+./leader "$TMPDIR/socket" &
+leader=$!
+./leader "$TMPDIR/other" &
+other=$!
+sleep 0.2
+./replica "$TMPDIR/socket" &
+sleep 2
+kill $leader
+sleep 3
+kill $! $other
+END
+  build
+  expect 0 "done: no cycle found" strike
+
+  printf '#!/bin/sh\nexit 1\n' >test_join.sh
+  expect 0 "no strikes: join: it fails or skips itself without any event" strike
+}
+
+# Both servers are threads of the test's own process, whose body stands in the main thread.
+threads() {
+  cat >both.c <<'END'
+#include <pthread.h>
+#include <stdlib.h>
+#define main LeaderMain
+#include "leader.c"
+#undef main
+#define main ReplicaMain
+#include "replica.c"
+#undef main
+static char path[100];
+static void* Lead(void* unused) { LeaderMain(2, (char*[]){"leader", path}); return unused; }
+static void* Replicate(void* unused) { ReplicaMain(2, (char*[]){"replica", path}); return unused; }
+int main(void) {
+  snprintf(path, sizeof path, "%s/socket", getenv("TMPDIR"));
+  pthread_t thread;
+  pthread_create(&thread, NULL, Lead, NULL);
+  usleep(200000);
+  pthread_create(&thread, NULL, Replicate, NULL);
+  sleep(2);
+  return has_joined ? 0 : 1;
+}
+END
+  cat >csnake.yml <<'END'
+version: 1
+tests:
+  - {adapter: command, name: both, binary: both, run: [./both], work: [touch, worked]}
+END
+  csnake-cc -O2 both.c -o both -pthread
+  expect 0 "found: A recovery keeps failing in \`HandleJoin\`" strike --until-found
+  [[ -e worked ]] || die "the command of \`work\` did not run"
+  repair
+  csnake-cc -O2 both.c -o both -pthread
+  expect 0 "done: no cycle found" strike
+}
+
+"$1"
+echo "strikes $1: good"
