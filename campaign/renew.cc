@@ -12,6 +12,7 @@
 #include "runner/tests/origin.h"
 #include "runner/tests/project.h"
 #include "runner/tests/revision.h"
+#include "store/campaign/strikes.h"
 
 namespace csnake::campaign {
 namespace {
@@ -120,7 +121,11 @@ class Renewer {
   // Nothing is narrowed. `why` the programs' results do not count; empty: they do.
   Result<Renewal> Everything(const std::string& why) {
     if (in_tests_) {
+      const auto strikes = store::ReadStrikes(campaign_);
+      if (!strikes) return std::unexpected(strikes.error());
       if (auto good = campaign_.ForgetAll(); !good) return std::unexpected(good.error());
+      if (auto good = store::WriteStrikes(store::Outdated(*strikes), campaign_); !good)
+        return std::unexpected(good.error());
       if (auto good = store::WriteInputs({.owed_rest = true}, campaign_); !good) return std::unexpected(good.error());
     } else if (auto emptied = impact::ForgetStale(stale_, config_, campaign_, sink_); !emptied) {
       return std::unexpected(emptied.error());

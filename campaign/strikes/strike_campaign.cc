@@ -110,6 +110,8 @@ class StrikeSearch {
       Tell();
     }
     report_.left = plan_.Left();
+    for (const auto& [name, known] : known_)
+      if (std::string line = known.test->Complaint(); !line.empty()) report_.complaints[name] = std::move(line);
     report_.interrupted = setting_.stop.load() >= runner::kStopStarting;
     Store();
     if (error_) return std::unexpected(*error_);

@@ -36,6 +36,8 @@ struct StrikeReport {
   size_t left = 0;  // In those tests.
   size_t found = 0;
   std::map<std::string, std::string> left_out = {};  // Why, by the name of the test.
+  // The same of a line that its servers keep logging without any event.
+  std::map<std::string, std::string> complaints = {};
   bool complete = false;
   bool interrupted = false;
 };

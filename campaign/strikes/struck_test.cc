@@ -55,6 +55,7 @@ TestUnderStrikes::TestUnderStrikes(const StrikeSetting& setting, runner::Target 
       clock_(baseline.watch.clock),
       length_ns_(std::max<int64_t>(1, baseline.watch.bounds_ns.back() - baseline.watch.begin_ns)),
       real_ns_(baseline.watch.real_ns),
+      servers_(static_cast<size_t>(std::ranges::count(baseline.watch.processes, false, &model::TestProcess::is_fork))),
       steps_(fca::StepsOfBaseline(baseline.watch)),
       modules_(baseline.modules),
       residents_(baseline.residents),
@@ -116,6 +117,7 @@ void TestUnderStrikes::AddControl(const model::Strike& control, const HeldWatch&
   if (watch.state == HeldWatch::State::kNotMade) return;
   const std::scoped_lock lock(mutex_);
   healthy_.AddControl(watch);
+  if (complaint_.empty()) complaint_ = fca::ComplaintOf(watch, servers_);
   controls_[control].push_back(fca::BehaviourOf(watch));
 }
 
@@ -210,6 +212,11 @@ Result<std::optional<model::StrikeFinding>> TestUnderStrikes::Confirm(MadeStrike
 std::vector<int64_t> TestUnderStrikes::TimersNs() const {
   const std::scoped_lock lock(mutex_);
   return healthy_.TimersNs();
+}
+
+std::string TestUnderStrikes::Complaint() const {
+  const std::scoped_lock lock(mutex_);
+  return complaint_;
 }
 
 int64_t TestUnderStrikes::RealNsUntil(const fca::RareStep& step) const {

@@ -57,6 +57,7 @@ class TestUnderStrikes {
   const fca::RareSteps& steps() const { return steps_; }
   const std::vector<std::string>& modules() const { return modules_; }
   std::vector<int64_t> TimersNs() const;
+  std::string Complaint() const;  // The first of its controls, as ComplaintOf().
   // The real time that the test takes until a step.
   int64_t RealNsUntil(const fca::RareStep& step) const;
 
@@ -72,11 +73,13 @@ class TestUnderStrikes {
   const runner::Target target_;
   const model::Clock clock_;
   const int64_t length_ns_, real_ns_;  // Of the baseline run.
+  const size_t servers_;
   const fca::RareSteps steps_;
   const std::vector<std::string> modules_;
   const std::set<std::string> residents_;
   mutable std::mutex mutex_;
   fca::HealthyTest healthy_;
+  std::string complaint_;
   std::map<model::Strike, std::vector<fca::Behaviour>> controls_;
 };
 

@@ -18,6 +18,7 @@
 #include "cli/tests.h"
 #include "model/figures.h"
 #include "report/text/account.h"
+#include "report/text/log_text.h"
 #include "report/text/outage.h"
 #include "report/text/story.h"
 #include "runner/names.h"
@@ -129,6 +130,9 @@ class RunCommand final : public Command {
     for (const auto& [test, why] : strikes.left_out) by_reason[why].push_back(test);
     std::string text;
     for (const auto& [why, tests] : by_reason) text += fmt::format("no strikes: {}: {}\n", runner::Names(tests), why);
+    for (const auto& [test, line] : strikes.complaints)
+      text += fmt::format("check that {} intends this: without any event, its servers keep logging: {}\n", test,
+                          report::OneLine(line));
     return text + fmt::format("{} made now in {} of {}{}\n", model::Counted(strikes.made, "strike"), strikes.tests,
                               model::Counted(strikes.listed, "test"),
                               strikes.left > 0 ? fmt::format("; {} more are planned in these", strikes.left) : "");

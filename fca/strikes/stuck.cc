@@ -8,6 +8,8 @@
 #include <set>
 #include <string>
 
+#include "model/trials/log_lines.h"
+
 namespace csnake::fca {
 namespace {
 
@@ -113,6 +115,20 @@ StrikeVerdict JudgeStrike(const model::Strike& strike, const HeldWatch& watch, s
     verdict.outcome = StrikeOutcome::kUndecided;
   }
   return verdict;
+}
+
+std::string ComplaintOf(const HeldWatch& control, size_t servers) {
+  const Behaviour behaviour = BehaviourOf(control);
+  if (control.Windows() < model::kWindowEnds.size() || control.lacks_server || behaviour.servers < servers) return "";
+  std::map<size_t, std::set<ptrdiff_t>> windows;
+  for (const model::Occurrence& one : control.trace.occurrences) {
+    if (one.at_ns < LateFromNs(control) || one.line.empty()) continue;
+    std::set<ptrdiff_t>& own = windows[one.action];
+    const bool is_new =
+        own.insert(std::ranges::upper_bound(control.bounds_ns, one.at_ns) - control.bounds_ns.begin()).second;
+    if (is_new && own.size() == model::kLastWindows && model::TellsOfTrouble(one.line)) return one.line;
+  }
+  return "";
 }
 
 bool HaveSameSigns(const Outcomes& some, const Outcomes& others) {

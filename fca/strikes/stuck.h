@@ -4,7 +4,9 @@
 // controls of this strike reach are missing. No list of errors is needed, so a refusal in a reply counts too.
 #pragma once
 
+#include <cstddef>
 #include <span>
+#include <string>
 
 #include "fca/strikes/healthy.h"
 
@@ -21,6 +23,10 @@ struct StrikeVerdict {
 // `controls` are those of `strike`, and `healthy` has them too. There is at least one.
 StrikeVerdict JudgeStrike(const model::Strike& strike, const model::HeldWatch& watch,
                           std::span<const Behaviour> controls, const HealthyTest& healthy);
+
+// A line that tells of trouble, and that the servers of a control keep logging although none of the test's `servers` is
+// missing. No other run compares with that, and the test may intend it. Empty is the rule.
+std::string ComplaintOf(const model::HeldWatch& control, size_t servers);
 
 // Whether two failures have most of their signs in common.
 bool HaveSameSigns(const Outcomes& some, const Outcomes& others);

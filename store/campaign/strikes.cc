@@ -76,7 +76,7 @@ static model::Result<BuildIds> BuildIdsOf(const Campaign& campaign) {
   return ids;
 }
 
-static Strikes Outdated(Strikes strikes) {
+Strikes Outdated(Strikes strikes) {
   for (model::StrikeFinding& finding : strikes.findings)
     if (!std::ranges::contains(strikes.again, finding.strike)) strikes.again.push_back(std::move(finding.strike));
   return {.again = std::move(strikes.again)};

@@ -16,7 +16,10 @@ struct Strikes {
   bool operator==(const Strikes&) const = default;
 };
 
-// Of another build than the campaign's, only `again` is left. Errors of all: those of the store.
+// What still holds for another build: only `again`.
+Strikes Outdated(Strikes strikes);
+
+// Those of another build than the campaign's are outdated. Errors of all: those of the store.
 model::Result<Strikes> ReadStrikes(const Campaign& campaign);
 // Replaces those that are stored.
 model::Result<void> WriteStrikes(const Strikes& strikes, Campaign& campaign);

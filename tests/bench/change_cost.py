@@ -35,7 +35,7 @@ def record(system, root):
             file.write("profiles: {change: {budget: all, changed_since: HEAD}}\n")
         for words in (["init", "-q"], ["add", "src", "csnake.yml"], ["commit", "-qm", system]):
             subprocess.run(GIT + words, cwd=root, check=True)
-    csnake(root, "run", "--no-soak", "--budget", "all")
+    csnake(root, "run", "--no-soak", "--strikes", "off", "--budget", "all")
     return [json.loads(line) for line in csnake(root, "runs").splitlines()]
 
 
@@ -55,7 +55,7 @@ def cost_of(site, root, saved):
         path.write_text(rewritten(text, site["line"]), encoding="utf-8")
         build(root)
         began = time.monotonic()
-        runs = json.loads(csnake(root, "run", "--no-soak", "--profile", "change"))["runs"]
+        runs = json.loads(csnake(root, "run", "--no-soak", "--strikes", "off", "--profile", "change"))["runs"]
         return runs["plain"] + runs["with_fault"], time.monotonic() - began
     finally:
         path.write_text(text, encoding="utf-8")

@@ -53,6 +53,13 @@ others() {
   expect 0 "found: A recovery stops for good" strike --until-found
   cp replica.good replica.c
 
+  # The test itself leads the servers into a loop.
+  sed -i 's/^static bool is_sending_state;/static bool is_sending_state = true;/; s/refused a join/a join failed/' leader.c
+  sed -i 's/^exit 1/exit 0/' test_join.sh
+  build
+  expect 0 "check that join intends this: without any event, its servers keep logging: a join failed" strike
+  cp leader.good leader.c
+
   # The replica retries for ever against a leader that the test has removed.
   cat >test_join.sh <<'END'
 #!/bin/sh
