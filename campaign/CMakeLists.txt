@@ -7,7 +7,7 @@ target_sources(csnake_campaign PRIVATE gating/anew.cc gating/basis.cc)
 # Experiments with the tests.
 target_sources(csnake_campaign PRIVATE held/closings.cc held/held_tests.cc)
 target_sources(csnake_campaign PRIVATE tests/doses.cc tests/explorer.cc tests/growing_work.cc tests/plan.cc tests/possible.cc tests/replay.cc tests/test_campaign.cc tests/test_loop.cc tests/test_strategy.cc)
-set(strikes strikes/conditions.cc strikes/strike_campaign.cc strikes/strike_findings.cc strikes/strike_plan.cc strikes/struck_test.cc)
+set(strikes strikes/conditions.cc strikes/strike_campaign.cc strikes/strike_findings.cc strikes/strike_ledger.cc strikes/strike_plan.cc strikes/struck_test.cc)
 target_sources(csnake_campaign PRIVATE ${strikes})
 csnake_batch(csnake_campaign 4 ${strikes})
 csnake_library(gating SOURCES gating/assess.cc gating/decisions.cc gating/guards.cc gating/known.cc gating/one_guard.cc gating/project.cc gating/retry.cc gating/run_gate.cc

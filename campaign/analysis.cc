@@ -165,8 +165,11 @@ Result<Analysis> Analyze(const store::Campaign& campaign, const config::Config& 
   auto strikes = store::ReadStrikes(campaign);
   if (!strikes) return std::unexpected(strikes.error());
   AddStrikeFindings(analysis->catalogue, strikes->findings, analysis->findings);
-  analysis->strikes = static_cast<size_t>(std::ranges::count_if(
-      strikes->results, [](const model::StrikeResult& one) { return one.outcome != model::StrikeOutcome::kNotMade; }));
+  for (const model::StrikeResult& one : strikes->results) {
+    analysis->strikes += one.outcome == model::StrikeOutcome::kRecovered || model::IsFailure(one.outcome) ? 1U : 0U;
+    if (model::IsFailure(one.outcome) && std::ranges::contains(strikes->again, one.strike))
+      analysis->unconfirmed_tests.insert(one.strike.test);
+  }
   return analysis;
 }
 

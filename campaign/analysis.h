@@ -26,10 +26,11 @@ struct AnalysisOptions {
 
 struct Analysis : store::StoredAnalysis {
   model::Catalogue catalogue;
-  std::string campaign;  // Identifies the runs: project, seed and time of creation.
-  double wall_s = 0;     // That its runs took.
-  size_t trials = 0;     // Soak trials that were made.
-  size_t strikes = 0;    // The same of strikes.
+  std::string campaign;                          // Identifies the runs: project, seed and time of creation.
+  double wall_s = 0;                             // That its runs took.
+  size_t trials = 0;                             // Soak trials that were made.
+  size_t strikes = 0;                            // Those with a verdict.
+  std::set<std::string> unconfirmed_tests = {};  // A strike in each has failed, and is neither confirmed nor refuted.
   // All stored trials, also the skipped ones. Readers of the findings take these, so that both agree.
   std::vector<model::Trial> soak_trials = {};
 };

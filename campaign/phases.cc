@@ -67,11 +67,13 @@ class Phases {
 
   bool HasFound() const { return options_.strikes.until_found && report_.strikes && report_.strikes->found > 0; }
 
-  // A budget of runs, a choice of faults and a cluster are all meant for experiments.
+  // A budget of runs, a choice of faults and a cluster are all meant for experiments. A change does not narrow the
+  // strikes down, so only a budget bounds them then.
   bool Explores() const {
     const Aim& aim = options_.tests.aim;
     return options_.striking == Striking::kOnly ||
-           (options_.striking == Striking::kOn && budget_.runs == 0 && aim.kind.empty() && aim.file.empty() &&
+           (options_.striking == Striking::kOn && budget_.runs == 0 &&
+            (options_.since.empty() || budget_.time_ns > 0) && aim.kind.empty() && aim.file.empty() &&
             aim.function.empty() && aim.faults.empty() && options_.tests.cluster == nullptr);
   }
 
@@ -79,6 +81,7 @@ class Phases {
   Result<void> Strikes(int64_t time_ns) {
     const bool is_alone = options_.striking == Striking::kOnly;
     if (!is_alone && (options_.striking == Striking::kOff || config_.tests.empty())) return {};
+    if (!is_alone && time_ns > 0 && time_ns < kWorthBeginningNs) return {};
     const auto stored = store::ReadStrikes(campaign_);
     if (!stored) return std::unexpected(stored.error());
     if (!Explores() && stored->again.empty()) return {};

@@ -79,6 +79,12 @@ Result<Assessment> Assess(const config::Config& config, const gate::Known& known
                           .has_strikes = assessment.now.analysis.strikes > 0};
   if (const std::string why = gate::WhyNothingCanFail(means, rules); !why.empty())
     gate::AddGap(why, assessment.judgement);
+  if (std::ranges::contains(config.gate.fail_on, "new-confirmed"))
+    for (const std::string& test : assessment.now.analysis.unconfirmed_tests)
+      gate::AddGap("the test " + test +
+                       " did not recover from a strike, and repeats have not confirmed that yet; `csnake run --strikes "
+                       "only` goes on",
+                   assessment.judgement);
   for (const std::string& gap : StressGaps(config, *assessment.judgement.basis))
     gate::AddGap(gap, assessment.judgement);
   for (const model::Damage& damage : assessment.now.analysis.findings.damage)

@@ -41,7 +41,8 @@ Result<void> AddStrikes(const store::Campaign& campaign, const model::Catalogue&
   if (!strikes) return std::unexpected(strikes.error());
   for (const model::StrikeResult& one : strikes->results) {
     const model::Trial trial{.setup = SetupOfStrike(one.strike), .trigger = TriggerOfStrike(catalogue, one.strike)};
-    if (one.outcome == model::StrikeOutcome::kRecovered) tried.survived.push_back(gate::RecoveryOf(catalogue, trial));
+    if (one.outcome == model::StrikeOutcome::kRecovered && !std::ranges::contains(strikes->again, one.strike))
+      tried.survived.push_back(gate::RecoveryOf(catalogue, trial));
   }
   return {};
 }

@@ -76,6 +76,7 @@ Result<Retry> TryAgain(const Workplace& place, const Now& now, const gate::Findi
   const model::Cluster& cluster = findings.clusters[finding.now.value_or(0)];
   if (!cluster.confirmation) return InjectAgain(place, now, cluster, finding.story);
   const model::Confirmation& outage = findings.confirmations[*cluster.confirmation];
+  if (model::IsOfStrike(outage.setup)) return StrikeAgain(place, outage.setup, outage.trigger, finding.story.id);
   return TriggerAgain(place, now, outage.setup, TriggerToRepeat(place.config, outage), outage.clock, finding.story.id);
 }
 

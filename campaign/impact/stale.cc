@@ -269,7 +269,9 @@ Result<Names> ForgetStale(const Stale& stale, const config::Config& config, stor
   };
   if (stale.tests || !tests.empty())
     if (auto good = campaign.ForgetTrials(is_of_changed_test); !good) return std::unexpected(good.error());
-  if (stale.tests || !tests.empty())
+  // A test may have strikes and no stored run.
+  if (stale.tests || stale.unrecorded || !tests.empty() ||
+      std::ranges::any_of(stale.files, [](const auto& file) { return file.second.tests; }))
     if (auto good = store::OutdateStrikes(campaign); !good) return std::unexpected(good.error());
   if (auto good = ForgetTrials(trials, stale, campaign, sink); !good) return std::unexpected(good.error());
   const bool no_trials = !trials.empty() || (!stale.soaks.empty() && stale.soaks.size() == stale.stored.soaks.size());

@@ -16,6 +16,7 @@
 
 #include "campaign/impact/recording.h"
 #include "campaign/strikes/strike_findings.h"
+#include "campaign/strikes/strike_ledger.h"
 #include "campaign/strikes/strike_plan.h"
 #include "campaign/strikes/struck_test.h"
 #include "campaign/tuning.h"
@@ -39,7 +40,7 @@ constexpr int kSharesOfCore = 4;
 constexpr double kWatchS = 0.3, kRealWatchS = 15.0 / kSharesOfCore;
 constexpr int64_t kFirstPatienceNs = 20 * kSecond;  // For a baseline run, until all other tests have had theirs.
 constexpr int64_t kBaselinePart = 3;  // Baseline runs take one of so many parts of the time while strikes wait.
-constexpr size_t kSendsMax = 3, kOthersMax = 20;
+constexpr size_t kSendsMax = 3;
 constexpr auto kLookEvery = std::chrono::milliseconds(5), kStoreEvery = std::chrono::milliseconds(2000);
 
 bool NamesSending(std::string name) {
@@ -87,11 +88,11 @@ class StrikeSearch {
       : setting_(setting),
         options_(options),
         project_(std::move(project)),
-        stored_(std::move(stored)),
+        ledger_(std::move(stored)),
         campaign_(campaign),
         sink_(sink),
         start_by_(options.budget_ns > 0 ? begin_ + nanoseconds(options.budget_ns) : runner::Instant::max()) {
-    for (const model::StrikeResult& result : stored_.results) plan_.NoteMade(result.strike);
+    for (const model::StrikeResult& result : ledger_.stored().results) plan_.NoteMade(result.strike);
     Queue();
   }
 
@@ -109,6 +110,7 @@ class StrikeSearch {
       Collect();
       Tell();
     }
+    if (report_.complete && !options_.only_again) ledger_.NoteComplete();
     report_.left = plan_.Left();
     for (const auto& [name, known] : known_)
       if (std::string line = known.test->Complaint(); !line.empty()) report_.complaints[name] = std::move(line);
@@ -140,7 +142,7 @@ class StrikeSearch {
   void Queue() {
     const std::vector<runner::Target>& targets = project_.targets;
     const auto has_again = [&](const Waiting& one) {
-      return std::ranges::contains(stored_.again, NameOf(*one.target), &model::Strike::test);
+      return std::ranges::contains(ledger_.stored().again, NameOf(*one.target), &model::Strike::test);
     };
     std::set<size_t> queued;
     for (size_t step = std::bit_ceil(targets.size()); step > 0; step /= 2)
@@ -175,8 +177,8 @@ class StrikeSearch {
   }
 
   std::optional<model::Strike> NextStrike() {
-    for (const model::Strike& strike : stored_.again)
-      if (known_.contains(strike.test) && repeated_.insert(strike).second) return plan_.NoteMade(strike), strike;
+    if (auto open = ledger_.NextOpen([&](const std::string& test) { return known_.contains(test); }))
+      return plan_.NoteMade(*open), open;
     return options_.only_again ? std::nullopt : plan_.Next();
   }
 
@@ -225,7 +227,7 @@ class StrikeSearch {
     TestUnderStrikes& test = *known_.at(strike.test).test;
     latest_ = {.place = strike.test, .event = TriggerOfStrike(*catalogue_, strike).event};
     std::vector<fca::Outcomes> known;
-    for (const model::StrikeFinding& finding : stored_.findings)
+    for (const model::StrikeFinding& finding : ledger_.stored().findings)
       if (finding.outcome == StrikeOutcome::kRepeats) known.push_back(finding.signs);
     Start(test.target(), test.clock(), false, [this, &test, strike, known = std::move(known)]() -> Sequel {
       return [this, made = test.Make(strike, known)]() mutable {
@@ -237,79 +239,52 @@ class StrikeSearch {
   void Take(MadeStrike made) {
     const model::Strike strike = made.result.strike;
     const Known& known = known_.at(strike.test);
+    const size_t choices = plan_.Choices();
     plan_.NoteRun(strike, made.watch, made.recovery);
     if (strike.events.size() == 1)
       for (const fca::RareStep& step : made.recovery)
         plan_.AddStep(known.means, step, CostS(*known.test, step), strike.events.front());
+    made.result.opens_others = !options_.only_again && plan_.Choices() > choices;
+    if (!made.watch.refusal.empty() && plan_.Forbid(strike.events.back().kind))
+      sink_.OnMessage(runner::Severity::kWarning, "strikes reset no connections, because " + made.watch.refusal);
     if (options_.made) options_.made(strike.test, TriggerOfStrike(*catalogue_, strike), made.result.outcome);
-    if (model::IsFailure(made.result.outcome))
-      TakeFailure(std::move(made));
-    else
-      Record(made.result);
+    report_.made += made.result.outcome == StrikeOutcome::kNotMade ? 0 : 1;
+    Enter(std::move(made));
+    if (steady_clock::now() - stored_at_ > kStoreEvery) Store();
   }
 
-  // One failure is confirmed once, however many strikes lead to it meanwhile.
-  void TakeFailure(MadeStrike made) {
-    const auto is_same = [&](const fca::Outcomes& signs) { return fca::HaveSameSigns(signs, made.verdict.signs); };
-    const auto finding = std::ranges::find_if(stored_.findings, is_same, &model::StrikeFinding::signs);
-    if (finding != stored_.findings.end() && finding->others.size() < kOthersMax)
-      finding->others.push_back(made.result.strike);
-    if (finding != stored_.findings.end()) return Record(made.result);
-    if (std::ranges::any_of(confirming_, is_same)) return suspects_.push_back(std::move(made));
-    if (const auto doubt = std::ranges::find_if(doubts_, is_same); doubt != doubts_.end()) {
-      doubts_.erase(doubt);
-      return Record(made.result);
-    }
+  void Enter(MadeStrike made) {
+    const StrikeLedger::Need need = ledger_.Take(made.result, made.verdict.signs);
+    if (need == StrikeLedger::Need::kPatience)
+      suspects_.push_back(std::move(made));
+    else if (need == StrikeLedger::Need::kConfirmation)
+      StartConfirmation(std::move(made));
+  }
+
+  void StartConfirmation(MadeStrike made) {
     TestUnderStrikes& test = *known_.at(made.result.strike.test).test;
-    const auto signs = confirming_.insert(confirming_.end(), made.verdict.signs);
     Start(test.target(), test.clock(), false,
-          [this, &test, signs, catalogue = catalogue_, made = std::move(made)]() mutable -> Sequel {
-            model::StrikeResult result = made.result;
-            return [this, signs, result, confirmed = test.Confirm(std::move(made), *catalogue)]() mutable {
-              if (confirmed && !*confirmed) Dismiss(*signs);
-              confirming_.erase(signs);
-              if (auto kept = Keep(std::move(confirmed))) Conclude(std::move(result), *std::move(kept));
+          [this, &test, catalogue = catalogue_, made = std::move(made)]() mutable -> Sequel {
+            model::Strike strike = made.result.strike;
+            fca::Outcomes signs = made.verdict.signs;
+            return [this, strike, signs, confirmed = test.Confirm(std::move(made), *catalogue)]() mutable {
+              if (auto finding = Keep(std::move(confirmed))) Conclude(strike, signs, *std::move(finding));
             };
           });
   }
 
-  // Another strike may win the same race more often. But after each failed confirmation, twice as many suspects with its
-  // signs are passed over.
-  void Dismiss(const fca::Outcomes& signs) {
-    const auto before =
-        std::ranges::count_if(dismissed_, [&](const auto& one) { return fca::HaveSameSigns(one, signs); });
-    doubts_.insert(doubts_.end(), (size_t{1} << before) - 1, signs);
-    dismissed_.push_back(signs);
-  }
-
-  void Conclude(model::StrikeResult result, std::optional<model::StrikeFinding> finding) {
-    if (!finding) result.outcome = StrikeOutcome::kUndecided;
-    Record(result);
-    const auto same =
-        finding ? std::ranges::find(stored_.findings, finding->fingerprint, &model::StrikeFinding::fingerprint)
-                : stored_.findings.end();
-    if (same != stored_.findings.end()) {
-      same->others.push_back(result.strike);
-      Dismiss(finding->signs);
-    } else if (finding) {
-      stored_.findings.push_back(*std::move(finding));
+  void Conclude(const model::Strike& strike, const fca::Outcomes& signs, std::optional<model::StrikeFinding> finding) {
+    if (const model::StrikeFinding* found = ledger_.Conclude(strike, signs, std::move(finding))) {
       ++report_.found;
       Store();
-      if (options_.found) options_.found(stored_.findings.back());
+      if (options_.found) options_.found(*found);
     }
-    for (MadeStrike& suspect : std::exchange(suspects_, {})) TakeFailure(std::move(suspect));
-  }
-
-  void Record(const model::StrikeResult& result) {
-    std::erase(stored_.again, result.strike);
-    stored_.results.push_back(result);
-    report_.made += result.outcome == StrikeOutcome::kNotMade ? 0 : 1;
-    if (steady_clock::now() - stored_at_ > kStoreEvery) Store();
+    for (MadeStrike& suspect : std::exchange(suspects_, {})) Enter(std::move(suspect));
   }
 
   void Store() {
     stored_at_ = steady_clock::now();
-    if (auto good = store::WriteStrikes(stored_, campaign_); !good && !error_) error_ = good.error();
+    if (auto good = store::WriteStrikes(ledger_.stored(), campaign_); !good && !error_) error_ = good.error();
   }
 
   // The first error ends the search. What the end of the budget has cut off is made by the next call.
@@ -348,7 +323,7 @@ class StrikeSearch {
   const StrikeSetting& setting_;
   const StrikeOptions& options_;
   runner::Project project_;
-  store::Strikes stored_;
+  StrikeLedger ledger_;
   store::Campaign& campaign_;
   runner::ProgressSink& sink_;
   const runner::Instant begin_ = steady_clock::now(), start_by_;
@@ -358,9 +333,6 @@ class StrikeSearch {
   std::deque<Waiting> waiting_;
   std::map<std::string, Known> known_;
   StrikePlan plan_;
-  std::set<model::Strike> repeated_;
-  std::list<fca::Outcomes> confirming_;
-  std::vector<fca::Outcomes> dismissed_, doubts_;
   std::vector<MadeStrike> suspects_;  // They wait for a confirmation of the same signs.
   int64_t baseline_ns_ = 0, strike_ns_ = 0;
   runner::Attempt latest_;

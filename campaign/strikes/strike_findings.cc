@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdint>
+#include <initializer_list>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -15,7 +17,7 @@
 namespace csnake::campaign {
 namespace {
 
-constexpr size_t kIdDigits = 12;
+constexpr size_t kIdDigits = 12, kTagDigits = 3;
 
 std::string NameOfEvent(const model::Catalogue& catalogue, const model::StrikeEvent& event) {
   constexpr std::array<std::string_view, 6> kVerbs = {"hold",  "reset", "restart",
@@ -35,6 +37,13 @@ model::Trigger TriggerOfStrike(const model::Catalogue& catalogue, const model::S
   model::Trigger trigger{.length_ns = strike.events.back().length_ns};
   for (const model::StrikeEvent& event : strike.events)
     trigger.event += (trigger.event.empty() ? "" : ", then ") + NameOfEvent(catalogue, event);
+  // A gate must not take another strike in the same function for this one.
+  uint64_t hash = model::kHashSeed;
+  for (const auto& [point, kind, length_ns, link, send] : strike.events)
+    for (const uint64_t part : std::initializer_list<uint64_t>{point.at.branch, point.at.holds ? 1U : 0U, point.rank,
+                                                               point.hit, link, send.value})
+      hash = model::HashMix(hash, part);
+  trigger.event += " #" + model::ToHex(hash).substr(0, kTagDigits);
   return trigger;
 }
 

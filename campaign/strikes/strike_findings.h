@@ -11,7 +11,7 @@
 namespace csnake::campaign {
 
 model::SoakSetup SetupOfStrike(const model::Strike& strike);
-// The event is "reset ovsdb-server in raft_run". It has no line number, because it stands in baseline files.
+// The event is "reset ovsdb-server in raft_run #3f2". It has no line number, because it stands in baseline files.
 model::Trigger TriggerOfStrike(const model::Catalogue& catalogue, const model::Strike& strike);
 
 // A loop or a wait becomes a confirmed finding, behind those that soaks have confirmed. A crash is a permanent failure.

@@ -50,6 +50,7 @@ void StrikePlan::AddStep(const StrikeMeans& means, const fca::RareStep& step, do
     last.hit = step.hits;
     add_at(last, kLastHit);
   }
+  choices_ += planned.choices.size();
   if (!planned.choices.empty()) steps_.push_back(std::move(planned));
 }
 
@@ -69,7 +70,7 @@ int StrikePlan::TimesMade(const model::Strike& strike) const {
 }
 
 bool StrikePlan::IsOpen(const model::Strike& strike) const {
-  return TimesMade(strike) < kAlikeMax && !made_.contains(strike);
+  return TimesMade(strike) < kAlikeMax && !made_.contains(strike) && !forbidden_.contains(strike.events.back().kind);
 }
 
 void StrikePlan::NoteMade(const model::Strike& strike) {
@@ -91,6 +92,7 @@ void StrikePlan::NoteRun(const model::Strike& strike, const model::HeldWatch& wa
   model::StrikeEvent event = strike.events.back();
   if (event.kind == EventKind::kReset && event.link < watch.links) {
     ++event.link;
+    ++choices_;
     step.choices.push_back({event, std::pow(kOlderLink, event.link - 1)});
   }
 }
@@ -123,7 +125,7 @@ size_t StrikePlan::Left() const {
   size_t left = 0;
   for (const PlannedStep& step : steps_)
     for (const Choice& choice : step.choices)
-      if (const model::Strike strike = step.With(choice.event); !made_.contains(strike))
+      if (const model::Strike strike = step.With(choice.event); IsOpen(strike))
         left += ++alike[LikenessOf(strike)] <= kAlikeMax ? 1U : 0U;
   return left;
 }

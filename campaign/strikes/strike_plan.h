@@ -42,6 +42,9 @@ class StrikePlan {
   // It counts as made. Absent: each strike was made, or would repeat a known state.
   std::optional<model::Strike> Next();
   size_t Left() const;
+  size_t Choices() const { return choices_; }  // That were ever added.
+  // The machine cannot make this kind of event. False: that was known.
+  bool Forbid(model::EventKind kind) { return forbidden_.insert(kind).second; }
 
  private:
   // What two strikes have in common if they would lead to the same state.
@@ -72,6 +75,8 @@ class StrikePlan {
 
   std::vector<PlannedStep> steps_;
   std::map<model::Strike, size_t> places_;  // Of the step of each strike that was handed out.
+  size_t choices_ = 0;
+  std::set<model::EventKind> forbidden_;
   std::set<model::Strike> made_;
   std::map<Likeness, int> alike_;
   std::map<std::pair<model::EventKind, int64_t>, Yield> yields_;

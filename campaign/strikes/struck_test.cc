@@ -6,6 +6,7 @@
 
 #include "campaign/strikes/conditions.h"
 #include "fca/strikes/explain.h"
+#include "runner/tests/test_network.h"
 
 namespace csnake::campaign {
 namespace {
@@ -32,7 +33,8 @@ Result<runner::StrikeRun> RunBaseline(const StrikeSetting& setting, const runner
                                 .limit_ns = config.timeout_max_ns,
                                 .end_by = std::min(give_up, setting.end_by)};
   auto run = runner::RunStrike(config, request, setting.directories, setting.stop);
-  const bool will_do = run && (run->is_cut_off || (run->watch.has_passed && run->needs_real_time.empty()));
+  const bool will_do =
+      run && (run->is_cut_off || ((run->watch.has_passed || run->has_timed_out) && run->needs_real_time.empty()));
   if (will_do || config.clock != "auto") return run;
   request.clock = model::Clock::kReal;
   return runner::RunStrike(config, request, setting.directories, setting.stop);
@@ -67,6 +69,7 @@ Result<std::unique_ptr<TestUnderStrikes>> TestUnderStrikes::Begin(const StrikeSe
   if (!baseline) return std::unexpected(baseline.error());
   if (baseline->is_cut_off) return CutOff();
   if (!baseline->needs_real_time.empty()) return Fail(Code::kUnavailable, baseline->needs_real_time);
+  if (baseline->has_timed_out) return Fail(Code::kRedTests, "it does not end within run.timeout.max");
   if (!baseline->watch.has_passed) return Fail(Code::kRedTests, "it fails or skips itself without any event");
   if (baseline->watch.counts.empty())
     return Fail(Code::kNothingToTest, "none of its programs counts branches; build them with this release's csnake-cc");
@@ -90,6 +93,8 @@ Result<HeldWatch> TestUnderStrikes::Run(const model::Strike& strike, std::functi
       .limit_ns = std::max(setting_.config.timeout_min_ns, kSlowerThanBaseline * length_ns_),
       .end_by = setting_.end_by,
       .goes_on = std::move(goes_on)};
+  std::unique_lock alone(network_, std::defer_lock);
+  if (!runner::HasOwnNetwork(target_.workload)) alone.lock();
   auto run = runner::RunStrike(setting_.config, request, setting_.directories, setting_.stop);
   if (!run) return std::unexpected(run.error());
   if (run->is_cut_off) return CutOff();
@@ -116,9 +121,10 @@ Result<std::vector<HeldWatch>> TestUnderStrikes::RunAll(std::span<const model::S
 void TestUnderStrikes::AddControl(const model::Strike& control, const HeldWatch& watch) {
   if (watch.state == HeldWatch::State::kNotMade) return;
   const std::scoped_lock lock(mutex_);
+  controls_[control].push_back(fca::BehaviourOf(watch));
+  if (control.events.size() > 1) return;  // It has had a first event, so it need not be healthy.
   healthy_.AddControl(watch);
   if (complaint_.empty()) complaint_ = fca::ComplaintOf(watch, servers_);
-  controls_[control].push_back(fca::BehaviourOf(watch));
 }
 
 fca::StrikeVerdict TestUnderStrikes::Judge(const model::Strike& strike, const HeldWatch& watch) const {
@@ -144,7 +150,7 @@ Result<MadeStrike> TestUnderStrikes::Make(const model::Strike& strike, std::span
   if (!watch) return std::unexpected(watch.error());
   if (watch->state != HeldWatch::State::kHeld && watch->has_passed) early.emplace();
   if (watch->state == HeldWatch::State::kEnded && !early) early = {.outcome = StrikeOutcome::kUndecided};
-  if (watch->state == HeldWatch::State::kNotMade) early.reset();
+  if (watch->state == HeldWatch::State::kNotMade || fca::HasFlawedCrash(*watch, false)) early.reset();
   const model::Strike control = ControlOf(strike);
   const auto has_control = [&] {
     const std::scoped_lock lock(mutex_);
@@ -187,11 +193,11 @@ Result<std::optional<model::StrikeFinding>> TestUnderStrikes::Confirm(MadeStrike
   std::erase_if(*controls, [](const HeldWatch& one) { return one.state == HeldWatch::State::kNotMade; });
   for (const HeldWatch& control : *controls) AddControl(ControlOf(strike), control);
   std::erase_if(watches, [](const HeldWatch& one) { return one.state == HeldWatch::State::kNotMade; });
+  const std::scoped_lock lock(mutex_);  // No further control may change a verdict from here on.
   const auto failures = static_cast<int>(std::ranges::count_if(watches, fails));
   if (failures < kFailuresToConfirm || controls->empty()) return std::nullopt;
   const HeldWatch& failed = *std::ranges::find_if(watches, fails);
   const fca::StrikeVerdict verdict = Judge(strike, failed);
-  const std::scoped_lock lock(mutex_);
   const auto compared = static_cast<int>(controls_.at(ControlOf(strike)).size());
   if (compared < kControlsToConfirm) return std::nullopt;
   model::Diagnosis diagnosis = fca::ExplainStrike(

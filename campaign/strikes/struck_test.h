@@ -77,7 +77,8 @@ class TestUnderStrikes {
   const fca::RareSteps steps_;
   const std::vector<std::string> modules_;
   const std::set<std::string> residents_;
-  mutable std::mutex mutex_;
+  std::mutex network_;  // Without a network of their own, its runs would take each other's ports.
+  mutable std::recursive_mutex mutex_;
   fca::HealthyTest healthy_;
   std::string complaint_;
   std::map<model::Strike, std::vector<fca::Behaviour>> controls_;

@@ -16,6 +16,7 @@
 #include "cli/terminal/progress.h"
 #include "cli/tests.h"
 #include "config/soaks/find_event.h"
+#include "model/trials/strike.h"
 #include "report/text/log_text.h"
 #include "report/text/story.h"
 #include "report/text/trials.h"
@@ -199,6 +200,11 @@ class SoakCommand final : public Command {
       if (!analysis) return std::unexpected(analysis.error());
       const auto finding = campaign::FindFinding(*analysis, finding_);
       if (!finding) return std::unexpected(finding.error());
+      if (const auto outage = analysis->findings.clusters[*finding].confirmation;
+          outage && model::IsOfStrike(analysis->findings.confirmations[*outage].setup))
+        return model::Fail(model::Code::kInvalidArgument,
+                           "a strike has confirmed this finding, and no soak has its event; `csnake repro " + finding_ +
+                               "` repeats it");
       campaign::AimAt(analysis->findings, *finding, options_.session.sweep);
     }
     return {};

@@ -40,6 +40,7 @@ Outcomes InFewer(Outcomes outcomes, const Behaviour& own, std::span<const Behavi
 Outcomes RepeatedIn(const HeldWatch& watch, const Behaviour& own, std::span<const Behaviour> controls,
                     const HealthyTest& healthy) {
   Outcomes repeated = Without(own.recurring, healthy.usual());
+  for (const Behaviour& control : controls) repeated = Without(repeated, control.calm);
   if (!own.is_held) return repeated;
   std::map<model::BranchOutcome, double> hits;
   for (const model::BranchCount& count : watch.counts)
@@ -64,18 +65,11 @@ bool IsCutOff(const model::Strike& strike, const Behaviour& own, std::span<const
   });
 }
 
-// An event may lead a server to a fail point that its test has armed. So where the test kills servers, only a signal that
-// a flaw raises counts.
-bool HasFlawedCrash(const HeldWatch& watch, const HealthyTest& healthy) {
-  return std::ranges::any_of(watch.processes, [&](const model::TestProcess& process) {
-    if (process.crash == model::kUnknownSignal) return !healthy.KillsServers();
-    return std::ranges::any_of(std::array{SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE, SIGSEGV, SIGPIPE},
-                               [&](int signal) { return process.crash == "signal " + std::to_string(signal); });
-  });
-}
-
 StrikeVerdict OfCrash(const HeldWatch& watch, const HealthyTest& healthy) {
   std::set<model::BranchOutcome> signs;
+  // A crash need not take any new branch, and its program and signal then stand for one.
+  for (const model::TestProcess& process : watch.processes)
+    if (!process.crash.empty()) signs.insert({{model::Hash(process.crash, model::Hash(process.program))}});
   for (const model::BranchCount& count : watch.counts)
     if (!watch.processes[count.process].crash.empty() && count.before.count == 0 && !healthy.WasTaken(count.at))
       signs.insert(count.at);
@@ -84,10 +78,19 @@ StrikeVerdict OfCrash(const HeldWatch& watch, const HealthyTest& healthy) {
 
 }  // namespace
 
+bool HasFlawedCrash(const HeldWatch& watch, bool counts_unknown) {
+  return std::ranges::any_of(watch.processes, [&](const model::TestProcess& process) {
+    if (process.crash == model::kUnknownSignal) return counts_unknown;
+    return std::ranges::any_of(std::array{SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE, SIGSEGV, SIGPIPE},
+                               [&](int signal) { return process.crash == "signal " + std::to_string(signal); });
+  });
+}
+
 StrikeVerdict JudgeStrike(const model::Strike& strike, const HeldWatch& watch, std::span<const Behaviour> controls,
                           const HealthyTest& healthy) {
   const Behaviour own = BehaviourOf(watch);
-  if (HasFlawedCrash(watch, healthy) && std::ranges::none_of(controls, &Behaviour::has_crash))
+  // An event may lead a server to a fail point that its test has armed.
+  if (HasFlawedCrash(watch, !healthy.KillsServers()) && std::ranges::none_of(controls, &Behaviour::has_crash))
     return OfCrash(watch, healthy);
   if (!own.is_held && watch.has_passed) return {};
   const bool is_whole = own.is_held ? watch.Windows() == model::kWindowEnds.size() && healthy.HasHeldControl()

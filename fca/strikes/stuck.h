@@ -24,6 +24,9 @@ struct StrikeVerdict {
 StrikeVerdict JudgeStrike(const model::Strike& strike, const model::HeldWatch& watch,
                           std::span<const Behaviour> controls, const HealthyTest& healthy);
 
+// Whether a server was ended by a signal that a flaw raises, or with `counts_unknown` by one that nobody saw.
+bool HasFlawedCrash(const model::HeldWatch& watch, bool counts_unknown);
+
 // A line that tells of trouble, and that the servers of a control keep logging although none of the test's `servers` is
 // missing. No other run compares with that, and the test may intend it. Empty is the rule.
 std::string ComplaintOf(const model::HeldWatch& control, size_t servers);

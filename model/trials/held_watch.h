@@ -61,6 +61,7 @@ struct HeldWatch {
   std::vector<BranchCount> counts = {};
   Trace trace = {};           // Of the servers, without stacks. A peer that is no server has no name.
   uint32_t links = 0;         // That a kReset could choose from.
+  std::string refusal = {};   // Why Linux did not allow it, as a clause. Empty is the rule.
   bool lacks_server = false;  // The test had ended or stopped a server when its driver was held.
   int64_t real_ns = 0;
 

@@ -95,6 +95,7 @@ struct StrikeResult {
   Strike strike;
   StrikeOutcome outcome = StrikeOutcome::kNotMade;
   Clock clock = Clock::kReal;
+  bool opens_others = false;  // Its run has added strikes to a plan that is not finished.
 
   bool operator==(const StrikeResult&) const = default;
 };

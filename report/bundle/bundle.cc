@@ -12,6 +12,7 @@
 
 #include "campaign/impact/named_inputs.h"
 #include "config/soaks/find_event.h"
+#include "model/trials/strike.h"
 #include "report/bundle/script.h"
 #include "report/formats/drawing.h"
 #include "report/text/condition.h"
@@ -180,6 +181,10 @@ Result<std::string> WriteBundle(const config::Config& config, const store::Campa
   const std::vector<Finding> told = FindingsOf(subject);
   const model::Confirmation* outage = told.empty() ? nullptr : told.front().outage;
   const auto trials = outage ? TrialsOf(*outage, all_trials) : std::vector<const model::Trial*>();
+  if (outage != nullptr && model::IsOfStrike(outage->setup))
+    return Fail(Code::kInvalidArgument,
+                "a strike cannot be made without CSnake, so it has no bundle; `csnake report --issue " + subject.only +
+                    "` writes a bug report");
   if (outage == nullptr || trials.empty())
     return Fail(Code::kInvalidArgument,
                 "no soak trial has shown this finding, so there is no outage to report; `csnake soak " + subject.only +

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "model/runs/activity.h"
+#include "model/trials/strike.h"
 #include "report/internal/draw.h"
 #include "report/internal/page.h"
 #include "report/internal/phrase.h"
@@ -52,7 +53,7 @@ void AddFact(Node facts, const char* name, std::string_view value) {
 }
 
 void AddTippingPoint(Node parent, const model::Confirmation& outage) {
-  if (outage.trigger.length_ns == 0) return;
+  if (outage.trigger.length_ns == 0 || model::IsOfStrike(outage.setup)) return;
   Node facts = Add(parent, "dl", {{"class", "facts"}});
   AddFact(facts, "Shortest trigger that is not survived", FormatSpan(outage.trigger.length_ns));
   AddFact(facts, "Longest trigger that is survived",

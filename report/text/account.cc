@@ -145,7 +145,7 @@ std::string Together(const Catalogue& catalogue, const Confirmation& outage) {
 
 std::string Cause(const Catalogue& catalogue, const Confirmation& outage) {
   const bool open = outage.explanation == model::Explanation::kOpen;
-  if (model::IsOfStrike(outage.setup)) return "The test's driver was held, so nothing else disturbed its servers.";
+  if (model::IsOfStrike(outage.setup)) return "Runs of the test without this event did not do that.";
   if (!outage.prevented_by.empty()) {
     const model::Prevention& line = outage.prevented_by.front();
     const Condition condition = ConditionOf(catalogue, line.fault);
@@ -238,7 +238,7 @@ std::string Shortest(const Confirmation& outage) {
 }
 
 std::string TippingPoint(const Confirmation& outage) {
-  if (outage.trigger.length_ns == 0) return "";
+  if (outage.trigger.length_ns == 0 || model::IsOfStrike(outage.setup)) return "";
   const std::string survived = FormatSpan(outage.recovered_ns);
   const std::string stayed = FormatSpan(outage.trigger.length_ns);
   if (outage.with < outage.with_of && outage.recovered_ns > 0)

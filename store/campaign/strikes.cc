@@ -43,6 +43,7 @@ static void Copy(Copying& io, model::StrikeResult& value, schema::Strikes::Resul
   CSNAKE_FIELD(strike);
   CSNAKE_FIELD(outcome);
   CSNAKE_FIELD(clock);
+  CSNAKE_FIELD(opens_others);
   io.Require(value.outcome <= model::StrikeOutcome::kUndecided && value.clock <= model::Clock::kSimulated);
 }
 

@@ -11,7 +11,8 @@ namespace csnake::store {
 struct Strikes {
   std::vector<model::StrikeResult> results = {};
   std::vector<model::StrikeFinding> findings = {};
-  std::vector<model::Strike> again = {};  // They made the findings of an earlier build, and are made first.
+  std::vector<model::Strike> again =
+      {};  // They come first: each made a finding in an earlier build, or awaits its confirmation.
 
   bool operator==(const Strikes&) const = default;
 };

@@ -150,7 +150,8 @@ def tests(systems: list[str]) -> None:
         folder = built(system, with_tests=True)
         for clock in CLOCKS:
             choice = ["--clock", "real" if clock == "real" else "auto"]
-            seconds = measure(["csnake", "run", "--fresh", "--no-soak", "--strikes", "off", "--budget", "1m", *choice], folder).wall
+            words = ["csnake", "run", "--fresh", "--no-soak", "--strikes", "off", "--budget", "1m", *choice]
+            seconds = measure(words, folder).wall
             runs = stored(folder, "test")
             score = json.loads(printed(["csnake", "score", "--truth", "truth.yml", "--json"], folder))
             on_it = {run["test"] for run in runs if run["clock"] == clock}

@@ -5,6 +5,7 @@
 #include <csignal>
 #include <cstdlib>
 #include <deque>
+#include <filesystem>
 #include <memory>
 #include <optional>
 #include <set>
@@ -36,6 +37,7 @@ constexpr int64_t kSecondNs = 1'000'000'000;
 constexpr int64_t kShortStepNs = 5'000'000;  // So long a thread may stand at its point.
 constexpr int64_t kLongStepNs = kSecondNs / 2;
 constexpr int64_t kTraceEveryNs = kSecondNs / 10;
+constexpr int64_t kStepsInRun = 200;
 constexpr int64_t kLongWindowNs = 70 * kSecondNs;
 // Simulated time cannot jump over a server that spins, and such a server shows its rounds at once.
 constexpr auto kBusyWindow = std::chrono::seconds(2);
@@ -69,6 +71,7 @@ class StruckTest {
                   .residents = residents_,
                   .needs_real_time = clock_ ? clock_->Refusal() : "",
                   .is_cut_off = IsCutOff(),
+                  .has_timed_out = has_timed_out_,
                   .is_full = counts_->IsFull()};
     run.watch.real_ns = std::chrono::nanoseconds(std::chrono::steady_clock::now() - begin).count();
     return run;
@@ -158,10 +161,15 @@ class StruckTest {
   }
 
   State RunToEnd(State state) {
-    StepUntil(NowNs() + request_.limit_ns, kTraceEveryNs / 2, [] { return false; });
-    EndSpan();
     Process& test = processes_.front();
-    if (test.Running()) return state;
+    // The steps grow, so that a test that hangs reaches its limit soon.
+    const int64_t begin_ns = NowNs(), end_ns = begin_ns + request_.limit_ns;
+    while (NowNs() < end_ns &&
+           Step(NowNs() + std::max(kTraceEveryNs / 2, clock_ ? (NowNs() - begin_ns) / kStepsInRun : 0)))
+      test.EndIfFrozen();
+    EndSpan();
+    has_timed_out_ = test.Running();
+    if (has_timed_out_) return state;
     const Result<Exit> exit = test.End();
     if (!exit) return state;
     const Judgement judgement = Judge(request_.target->workload, exit->ending, exit->status,
@@ -188,27 +196,32 @@ class StruckTest {
     return std::ranges::contains(counts_->Processes(), process, &CountedProcess::pid);
   }
 
-  // A driver in another process stands before the event, so it never learns of it. One in the servers' process may hold
-  // their locks, so it is held when it next waits.
+  // The driver stands before the event, so it never learns of it. But one in the servers' process may be at work in their
+  // code, and is then held when it next waits.
   Result<bool> Make(size_t number, const BranchCounts::Stopped& stopped) {
     const model::StrikeEvent& event = request_.events[number];
-    const bool driver_goes_on = event.kind == EventKind::kStall || event.kind == EventKind::kNothing;
+    const bool driver_goes_on = event.length_ns > 0 && event.kind != EventKind::kPause;
     listeners_.merge(ListenersAmong(tree_.Find()));
-    if (!HasHooks(first_) && !(driver_goes_on && event.length_ns > 0))
-      if (auto good = Hold(); !good) return std::unexpected(good.error());
+    if (!driver_goes_on && stopped.thread != first_)
+      if (auto good = Hold(0); !good) return std::unexpected(good.error());
+    if (!is_held_) before_ = LivingServers();
     const auto is_made = Begin(event, stopped);
     if (!is_made || !*is_made) return is_made;
     counts_->Release(number, event.kind == EventKind::kStall ? NowNs() + event.length_ns : 0);
-    if (const std::vector<std::string> work = RulesOf(request_.target->workload).work; number == 0 && !work.empty()) {
-      Command command = prepared_->command;
-      command.arguments = work;
-      if (auto good = StartBeside(std::move(command)); !good) return std::unexpected(good.error());
-    }
-    if (!Rest(event.length_ns)) return true;
-    if (const auto process = tree_.Hold(stopped.process); process && event.kind == EventKind::kPause)
-      process->Signal(SIGCONT);
-    if (auto good = Hold(); !good) return std::unexpected(good.error());
+    if (auto good = number == 0 ? StartWork() : Result<void>(); !good) return std::unexpected(good.error());
+    // The short rest lets a stopped thread leave its hook.
+    if (!Rest((driver_goes_on ? event.length_ns : 0) + (is_held_ ? 0 : kShortStepNs))) return true;
+    if (auto good = Hold(request_.limit_ns); !good) return std::unexpected(good.error());
+    if (event.kind != EventKind::kPause || !Rest(event.length_ns)) return true;
+    if (const auto process = tree_.Hold(std::exchange(paused_, 0))) process->Signal(SIGCONT);
     return true;
+  }
+
+  Result<void> StartWork() {
+    Command command = prepared_->command;
+    command.arguments = RulesOf(request_.target->workload).work;
+    if (command.arguments.empty()) return {};
+    return StartBeside(std::move(command)).transform([&] { work_.AddSupervisor(processes_.back().supervisor()); });
   }
 
   Result<bool> Begin(const model::StrikeEvent& event, const BranchCounts::Stopped& stopped) {
@@ -219,7 +232,8 @@ class StruckTest {
       case EventKind::kStall:
         return true;
       case EventKind::kPause:
-        return stopped.process != first_ && process->Signal(SIGSTOP);
+        paused_ = stopped.process;
+        return paused_ != first_ && process->Signal(SIGSTOP);
       case EventKind::kReset:
         return Reset(stopped.process, event.link);
       case EventKind::kRestart:
@@ -234,7 +248,7 @@ class StruckTest {
   }
 
   // A client of the test would not connect again, so only connections that a server has opened count.
-  Result<bool> Reset(pid_t process, uint32_t link) {
+  bool Reset(pid_t process, uint32_t link) {
     tracer_->Look(NowNs());
     std::map<uint64_t, pid_t, std::greater<>> openers;  // Linux numbers its sockets in ascending order.
     const TestServers servers(counts_->Processes(), first_, listeners_, residents_, {});
@@ -247,7 +261,9 @@ class StruckTest {
     watch_.links = static_cast<uint32_t>(openers.size());
     if (link == 0 || link > openers.size()) return false;
     const auto [socket, opener] = *std::next(openers.begin(), link - 1);
-    return ResetSockets(opener, {socket}).transform([](int count) { return count > 0; });
+    const Result<int> resets = ResetSockets(opener, {socket});
+    if (!resets) watch_.refusal = resets.error().message;
+    return resets.value_or(0) > 0;
   }
 
   Result<bool> Restart(const HeldProcess& process) {
@@ -258,11 +274,12 @@ class StruckTest {
     process.Signal(SIGKILL);
     process.AwaitEnd(kKillWaitMs);
     alive_.erase(process.pid());
+    restarted_ = {.program = std::filesystem::path(command->arguments.front()).filename(), .place = processes_.size()};
     return StartBeside(*std::move(command)).transform([] { return true; });
   }
 
   // A process with one thread and no other server is driven by its test, and nothing would run without that.
-  Result<void> Hold() {
+  Result<void> Hold(int64_t patience_ns) {
     if (is_held_) return {};
     const std::vector<CountedProcess> hooked = counts_->Processes();
     std::vector<store::LiveProcess> living;
@@ -271,10 +288,8 @@ class StruckTest {
     if (HasHooks(first_) && ThreadCountOf(first_) == 1 && living.size() == 1) return {};
     if (!driver_) driver_.emplace();
     Result<bool> is_held = false;
-    // The first step lets a stopped thread leave its hook.
-    if (HasHooks(first_) && !Step(NowNs() + kShortStepNs)) return {};
     tree_.Find();
-    StepUntil(NowNs() + request_.limit_ns, kShortStepNs, [&] {
+    StepUntil(NowNs() + patience_ns, kShortStepNs, [&] {
       is_held = driver_->TryToHold(first_, tree_, living);
       return !is_held || *is_held;
     });
@@ -284,17 +299,27 @@ class StruckTest {
     return {};
   }
 
+  std::set<pid_t> LivingServers() const {
+    std::set<pid_t> living;
+    const TestServers servers(counts_->Processes(), first_, listeners_, residents_, {});
+    for (const auto& [process, place] : servers.by_id())
+      if (process != first_ && !servers.processes()[place].is_fork && !ProgramOf(process).empty())
+        living.insert(process);
+    return living;
+  }
+
   void NoteServers(std::span<const CountedProcess> hooked) {
     std::set<pid_t> serving = ListenersAmong(tree_.Find());
     // The driver may listen too.
     std::erase_if(serving, [&](pid_t process) { return !HasHooks(process) && IsStopped(process); });
     listeners_.insert(serving.begin(), serving.end());
+    serving.insert_range(work_.Find());
     HoldClients(tree_, hooked, serving);
     tracer_->Look(NowNs());
     const TestServers servers(hooked, first_, listeners_, residents_, tracer_->Read(false));
     for (const auto& [process, place] : servers.by_id()) {
       if (servers.processes()[place].is_fork) continue;
-      if (ProgramOf(process).empty() || (process != first_ && IsStopped(process)))
+      if (ProgramOf(process).empty() || (process != first_ && process != paused_ && IsStopped(process)))
         watch_.lacks_server = true;
       else
         alive_.insert(process);
@@ -344,6 +369,21 @@ class StruckTest {
     return std::string(model::kUnknownSignal);
   }
 
+  // While the driver runs, it may end a server itself. And a failed call may lead where no real one does.
+  void AddCrashes(const TestServers& servers, const model::Trace& trace, model::HeldWatch& watch) {
+    if (loss_) return;
+    for (const auto& [process, place] : servers.by_id()) {
+      const bool is_watched = alive_.contains(process) || (request_.events.empty() && process != first_);
+      if (!is_watched && !before_.contains(process)) continue;
+      if (std::string crash = CrashOf(process, trace); is_watched || crash != model::kUnknownSignal)
+        watch.processes[place].crash = std::move(crash);
+    }
+    if (!restarted_ || processes_[restarted_->place].Running()) return;
+    if (const Result<Exit> exit = processes_[restarted_->place].End(); exit && exit->ending == model::Ending::kCrashed)
+      watch.processes.push_back(
+          {.program = restarted_->program, .node = restarted_->program, .end_ns = NowNs(), .crash = ToText(*exit)});
+  }
+
   model::HeldWatch Read() {
     tracer_->Look(NowNs());
     tracer_->NoteProcesses({}, NowNs());
@@ -353,9 +393,7 @@ class StruckTest {
     model::HeldWatch watch = watch_;
     AddCounts(servers, watch);
     watch.trace = servers.Named(trace);
-    for (const auto& [process, place] : servers.by_id())
-      if (alive_.contains(process) || (request_.events.empty() && process != first_))
-        watch.processes[place].crash = CrashOf(process, trace);
+    AddCrashes(servers, trace, watch);
     return watch;
   }
 
@@ -369,15 +407,21 @@ class StruckTest {
   std::optional<BranchCounts> counts_;
   std::shared_ptr<SimulatedClock> clock_;  // Null: real time.
   std::unique_ptr<Tracer> tracer_;
-  ProcessTree tree_;
+  ProcessTree tree_, work_;
   std::deque<Process> processes_;  // The test comes first.
   std::optional<Driver> driver_;
-  pid_t first_ = 0;
-  bool is_held_ = false;
+  pid_t first_ = 0, paused_ = 0;
+  struct Restarted {
+    std::string program;
+    size_t place = 0;  // In `processes_`.
+  };
+  std::optional<Restarted> restarted_;
+  bool is_held_ = false, has_timed_out_ = false;
   std::optional<int> loss_;  // Its place in the page.
   std::set<pid_t> listeners_;
   std::set<std::string> residents_ = request_.residents;
-  std::set<pid_t> alive_;  // The servers that ran when the driver was held.
+  std::set<pid_t> alive_;   // The servers that ran when the driver was held.
+  std::set<pid_t> before_;  // Those that ran at an event before that.
   int64_t trace_due_ns_ = 0;
   model::HeldWatch watch_;
 };

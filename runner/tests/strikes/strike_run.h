@@ -39,7 +39,8 @@ struct StrikeRun {
   std::set<std::string> residents = {};   // test_servers.h
   std::string needs_real_time = {};
   bool is_cut_off = false;  // By `end_by` or `stop`. The watch says nothing then.
-  bool is_full = false;     // The test took more branches than the table holds, so the later ones are missing.
+  bool has_timed_out = false;
+  bool is_full = false;  // The test took more branches than the table holds, so the later ones are missing.
 };
 
 // Errors: kUnavailable  the run cannot be set up, or Linux refuses an event; the message says why.

@@ -18,7 +18,7 @@ class VerdictTest(unittest.TestCase):
     def setUpClass(cls):
         cls.made = mailer(scratch(cls.addClassCleanup) / "mailer")
         run(cls.made, "csnake", "build", "--", "make")
-        run(cls.made, "csnake", "run")
+        run(cls.made, "csnake", "run", "--strikes", "off")
 
     def setUp(self):
         self.top = scratch(self.addCleanup)

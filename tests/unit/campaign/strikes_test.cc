@@ -9,6 +9,7 @@
 
 #include "campaign/strikes/conditions.h"
 #include "campaign/strikes/strike_findings.h"
+#include "campaign/strikes/strike_ledger.h"
 #include "campaign/strikes/strike_plan.h"
 #include "runner/process/run_directories.h"
 
@@ -94,6 +95,53 @@ model::StrikeFinding FindingIn(const std::string& test, model::StrikeOutcome out
           .clock = model::Clock::kSimulated,
           .others = {strike},
           .diagnosis = {.shape = model::Shape::kRepeats, .failing = {{.kind = model::StepKind::kBranch}}, .fails = 0}};
+}
+
+using Need = StrikeLedger::Need;
+
+TEST(StrikeLedger, ConfirmsOneFailureOnceAndKeepsItOpenUntilThen) {
+  const model::StrikeFinding one = FindingIn("one", model::StrikeOutcome::kRepeats),
+                             other = FindingIn("other", one.outcome);
+  StrikeLedger ledger({});
+  EXPECT_EQ(ledger.Take({one.strike, one.outcome}, one.signs), Need::kConfirmation);
+  EXPECT_EQ(ledger.stored().again, std::vector{one.strike});
+  EXPECT_EQ(ledger.Take({other.strike, other.outcome}, other.signs), Need::kPatience);
+  EXPECT_NE(ledger.Conclude(one.strike, one.signs, one), nullptr);
+  EXPECT_EQ(ledger.Take({other.strike, other.outcome}, other.signs), Need::kNothing);
+  EXPECT_EQ(ledger.stored().findings.at(0).others.back(), other.strike);
+  EXPECT_TRUE(ledger.stored().again.empty());
+}
+
+TEST(StrikeLedger, SettlesAnEarlierFindingOnlyAfterManyRunsWithoutIt) {
+  const model::StrikeFinding before = FindingIn("test", model::StrikeOutcome::kRepeats);
+  const auto any = [](const std::string&) { return true; };
+  StrikeLedger fixed({.again = {before.strike}}), racy({.again = {before.strike}});
+  int runs = 0;
+  for (; fixed.NextOpen(any); ++runs) fixed.Take({before.strike, model::StrikeOutcome::kRecovered}, {});
+  EXPECT_EQ(runs, kRunsToSettle);
+  EXPECT_TRUE(fixed.stored().again.empty());
+
+  ASSERT_TRUE(racy.NextOpen(any));
+  EXPECT_EQ(racy.Take({before.strike, before.outcome}, before.signs), Need::kConfirmation);
+  racy.Conclude(before.strike, before.signs, std::nullopt);
+  EXPECT_FALSE(racy.NextOpen(any));
+  EXPECT_EQ(racy.stored().again, std::vector{before.strike});
+}
+
+TEST(StrikeLedger, MakesAStrikeAgainWhoseSequelsAnEarlierCallHasLost) {
+  const model::StrikeResult opener{.strike = FindingIn("test", {}).strike, .opens_others = true};
+  StrikeLedger ledger({});
+  ledger.Take(opener, {});
+  EXPECT_TRUE(StrikeLedger(ledger.stored()).stored().results.empty());
+  ledger.NoteComplete();
+  EXPECT_EQ(StrikeLedger(ledger.stored()).stored().results.size(), 1U);
+}
+
+TEST(TriggerOfStrike, TellsTwoStrikesInOneFunctionApart) {
+  const model::Strike one = FindingIn("test", {}).strike;
+  model::Strike other = one;
+  other.events[0].point.hit = 2;
+  EXPECT_NE(TriggerOfStrike({}, one), TriggerOfStrike({}, other));
 }
 
 TEST(StoredStrikes, AreReadWholeAndAnotherBuildOnlyRepeatsThoseOfFindings) {
