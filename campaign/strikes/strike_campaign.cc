@@ -211,7 +211,7 @@ class StrikeSearch {
     if (!catalogue_) return;
     const std::string name = NameOf(test->target());
     const fca::RareSteps& steps = test->steps();
-    StrikeMeans means{name, steps.has_links, test->TimersNs()};
+    StrikeMeans means{name, steps.has_links, PausesFor(test->TimersNs(), setting_.config.delay_max_total_ns)};
     if (!steps.has_links) means.sends = SendsIn(*catalogue_, steps);
     for (const fca::RareStep& step : steps.steps) plan_.AddStep(means, step, CostS(*test, step));
     known_.emplace(name, Known{std::move(test), std::move(means)});

@@ -12,13 +12,22 @@ using model::EventKind;
 
 // A reset starts most known loops, and has the weight 1. The other weights are chosen, and not fitted.
 constexpr double kRestart = 0.4, kPause = 0.6, kStall = 0.3, kLoss = 0.6, kOlderLink = 0.5;
-constexpr double kEndOfStep = 0.7, kLastHit = 0.4, kSecondEvent = 0.3, kHandshake = 2;
+constexpr double kEndOfStep = 0.7, kLastHit = 0.4, kSecondEvent = 0.3, kHandshake = 4;
 constexpr double kAlike = 0.25, kSameStep = 0.85;
 constexpr int kAlikeMax = 3;  // So many tests or processes may have the same step in another state.
-constexpr size_t kTimers = 5;
-constexpr int64_t kLongestPauseNs = 100'000'000'000;
 
 }  // namespace
+
+// No control shows a timeout, because it never expires there. Most are a few heartbeats long.
+std::set<int64_t> PausesFor(std::span<const int64_t> timers_ns, int64_t longest_ns) {
+  constexpr size_t kTimers = 2;
+  constexpr int64_t kHeartbeats = 4;
+  if (timers_ns.empty()) return {};
+  std::set<int64_t> lengths = {kHeartbeats * timers_ns.front(), longest_ns};
+  lengths.insert_range(timers_ns | std::views::take(kTimers));
+  lengths.erase(lengths.upper_bound(longest_ns), lengths.end());
+  return lengths;
+}
 
 model::Strike StrikePlan::PlannedStep::With(const model::StrikeEvent& event) const {
   return {test, first ? std::vector{*first, event} : std::vector{event}};
@@ -33,13 +42,12 @@ void StrikePlan::AddStep(const StrikeMeans& means, const fca::RareStep& step, do
     const auto add = [&](model::StrikeEvent event, double of_kind) {
       event.point = point;
       planned.choices.push_back({std::move(event), weight * of_kind * (planned.first ? kSecondEvent : 1) *
-                                                       (step.follows_connect ? kHandshake : 1)});
+                                                       (step.talks_to_server ? kHandshake : 1)});
     };
     if (means.has_links) add({.point = {}, .kind = EventKind::kReset, .link = 1}, 1);
     if (means.has_links && step.may_signal) add({.point = {}, .kind = EventKind::kRestart}, kRestart);
     for (const model::SiteId send : means.sends) add({.point = {}, .kind = EventKind::kLoss, .send = send}, kLoss);
-    for (const int64_t length_ns : means.timers_ns | std::views::take(kTimers)) {
-      if (length_ns > kLongestPauseNs) continue;
+    for (const int64_t length_ns : means.pauses_ns) {
       if (step.may_signal) add({.point = {}, .kind = EventKind::kPause, .length_ns = length_ns}, kPause);
       add({.point = {}, .kind = EventKind::kStall, .length_ns = length_ns}, (step.may_signal ? kStall : kPause));
     }
@@ -103,7 +111,8 @@ std::optional<model::Strike> StrikePlan::Next() {
   for (auto [place, step] : steps_ | std::views::enumerate) {
     const auto untaken =
         std::ranges::count_if(step.outcomes, [&](const auto& one) { return !taken_.contains(one.Other()); });
-    const double worth = std::log(2.0 + static_cast<double>(untaken)) * std::pow(kSameStep, step.strikes) / step.cost_s;
+    const double worth = std::sqrt(std::log(2.0 + static_cast<double>(untaken))) *
+                         std::pow(kSameStep, strikes_at_[step.choices.front().event.point.at]) / step.cost_s;
     for (const Choice& choice : step.choices) {
       if (worth * choice.weight <= most) continue;
       model::Strike strike = step.With(choice.event);
@@ -114,7 +123,7 @@ std::optional<model::Strike> StrikePlan::Next() {
     }
   }
   if (!best) return std::nullopt;
-  ++steps_[best->first].strikes;
+  ++strikes_at_[steps_[best->first].choices.front().event.point.at];
   places_[best->second] = best->first;
   NoteMade(best->second);
   return std::move(best->second);

@@ -24,9 +24,12 @@ namespace csnake::campaign {
 struct StrikeMeans {
   std::string test;
   bool has_links = false;
-  std::vector<int64_t> timers_ns = {};  // As HealthyTest::TimersNs().
+  std::set<int64_t> pauses_ns = {};
   std::vector<model::SiteId> sends = {};
 };
+
+// `timers_ns` are as HealthyTest::TimersNs(). `longest_ns` outlasts the longest timeout.
+std::set<int64_t> PausesFor(std::span<const int64_t> timers_ns, int64_t longest_ns);
 
 class StrikePlan {
  public:
@@ -59,7 +62,6 @@ class StrikePlan {
     fca::Outcomes outcomes;
     double cost_s = 1;
     std::vector<Choice> choices = {};
-    int strikes = 0;
 
     model::Strike With(const model::StrikeEvent& event) const;
   };
@@ -74,7 +76,8 @@ class StrikePlan {
   bool IsOpen(const model::Strike& strike) const;
 
   std::vector<PlannedStep> steps_;
-  std::map<model::Strike, size_t> places_;  // Of the step of each strike that was handed out.
+  std::map<model::Strike, size_t> places_;          // Of the step of each strike that was handed out.
+  std::map<model::BranchOutcome, int> strikes_at_;  // By the beginning of the step, in all tests.
   size_t choices_ = 0;
   std::set<model::EventKind> forbidden_;
   std::set<model::Strike> made_;

@@ -17,7 +17,7 @@ using model::HeldWatch;
 using model::Result;
 using model::StrikeOutcome;
 
-constexpr int kFailuresToConfirm = 3, kControlsToConfirm = 3;
+constexpr int kFailuresToConfirm = 3, kControlsToConfirm = 3, kPatientRuns = 2;
 constexpr int kRepeatsForEachFailure = 3;  // A race need not be won each time.
 constexpr int64_t kSlowerThanBaseline = 3;
 
@@ -84,13 +84,15 @@ Result<std::unique_ptr<TestUnderStrikes>> TestUnderStrikes::Begin(const StrikeSe
   return test;
 }
 
-Result<HeldWatch> TestUnderStrikes::Run(const model::Strike& strike, std::function<bool(const HeldWatch&)> goes_on) {
+Result<HeldWatch> TestUnderStrikes::Run(const model::Strike& strike, std::function<bool(const HeldWatch&)> goes_on,
+                                        bool is_patient) {
   const runner::StrikeRequest request{
       .target = &target_,
       .events = strike.events,
       .clock = clock_,
       .residents = residents_,
       .limit_ns = std::max(setting_.config.timeout_min_ns, kSlowerThanBaseline * length_ns_),
+      .is_patient = is_patient,
       .end_by = setting_.end_by,
       .goes_on = std::move(goes_on)};
   std::unique_lock alone(network_, std::defer_lock);
@@ -188,6 +190,18 @@ Result<std::optional<model::StrikeFinding>> TestUnderStrikes::Confirm(MadeStrike
     failures += static_cast<int>(std::ranges::count_if(*more, fails));
     std::ranges::move(*more, std::back_inserter(watches));
   }
+  // A busy server gets short windows, and a timeout may still end its loop.
+  const auto is_long = [&](const HeldWatch& watch) {
+    return watch.state != HeldWatch::State::kHeld || first.verdict.outcome == StrikeOutcome::kCrashed ||
+           watch.bounds_ns.back() - watch.bounds_ns.front() >= runner::PatienceNs(setting_.config);
+  };
+  const auto has_lasted = [&](const HeldWatch& watch) { return fails(watch) && is_long(watch); };
+  for (int asked = 0; std::ranges::none_of(watches, has_lasted); ++asked) {
+    if (asked == kPatientRuns) return std::nullopt;
+    auto watch = Run(strike, {}, true);
+    if (!watch) return std::unexpected(watch.error());
+    watches.push_back(*std::move(watch));
+  }
   auto controls = RunAll(std::vector(kControlsToConfirm, ControlOf(strike)));
   if (!controls) return std::unexpected(controls.error());
   std::erase_if(*controls, [](const HeldWatch& one) { return one.state == HeldWatch::State::kNotMade; });
@@ -195,8 +209,9 @@ Result<std::optional<model::StrikeFinding>> TestUnderStrikes::Confirm(MadeStrike
   std::erase_if(watches, [](const HeldWatch& one) { return one.state == HeldWatch::State::kNotMade; });
   const std::scoped_lock lock(mutex_);  // No further control may change a verdict from here on.
   const auto failures = static_cast<int>(std::ranges::count_if(watches, fails));
-  if (failures < kFailuresToConfirm || controls->empty()) return std::nullopt;
-  const HeldWatch& failed = *std::ranges::find_if(watches, fails);
+  const auto lasted = std::ranges::find_if(watches, has_lasted);
+  if (failures < kFailuresToConfirm || lasted == watches.end() || controls->empty()) return std::nullopt;
+  const HeldWatch& failed = *lasted;
   const fca::StrikeVerdict verdict = Judge(strike, failed);
   const auto compared = static_cast<int>(controls_.at(ControlOf(strike)).size());
   if (compared < kControlsToConfirm) return std::nullopt;

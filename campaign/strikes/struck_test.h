@@ -64,7 +64,8 @@ class TestUnderStrikes {
  private:
   TestUnderStrikes(const StrikeSetting& setting, runner::Target target, const runner::StrikeRun& baseline);
   model::Result<model::HeldWatch> Run(const model::Strike& strike,
-                                      std::function<bool(const model::HeldWatch&)> goes_on = {});
+                                      std::function<bool(const model::HeldWatch&)> goes_on = {},
+                                      bool is_patient = false);
   model::Result<std::vector<model::HeldWatch>> RunAll(std::span<const model::Strike> strikes);
   void AddControl(const model::Strike& control, const model::HeldWatch& watch);
   fca::StrikeVerdict Judge(const model::Strike& strike, const model::HeldWatch& watch) const;

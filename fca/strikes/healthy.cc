@@ -29,6 +29,7 @@ void AddTraffic(const HeldWatch& watch, Behaviour& behaviour) {
     const model::Action& action = watch.trace.ActionOf(one);
     if ((action.kind == StepKind::kSend || action.kind == StepKind::kReceive) && !action.peer.empty())
       behaviour.talking.insert(action.node);
+    behaviour.churns |= action.kind == StepKind::kConnect || action.kind == StepKind::kStart;
     behaviour.fails_to_connect |= action.kind == StepKind::kError && action.text.starts_with("connect");
   }
 }
@@ -113,14 +114,18 @@ void HealthyTest::AddControl(const HeldWatch& control) {
   usual_.append_range(Without(behaviour.calm, usual_));
   std::ranges::sort(usual_);
   if (!behaviour.is_held || control.Windows() < model::kWindowEnds.size()) return;
+  // All that one timer drives has the same count. A helper that each tick calls several times has another.
+  std::map<uint64_t, std::set<model::FunctionId>> by_hits;
   for (const BranchCount& count : control.counts)
-    if (const uint64_t hits = LateHits(control, count); hits >= model::kLastWindows) {
-      // A timer of just this length has to expire too.
-      const int64_t period_ns = behaviour.late_ns / static_cast<int64_t>(hits) * 5 / 4;
-      int64_t rounded_ns = kShortestTimerNs;
-      while (rounded_ns < period_ns) rounded_ns *= 2;
-      timers_[rounded_ns].insert(count.at.function);
-    }
+    if (const uint64_t hits = LateHits(control, count); hits >= model::kLastWindows)
+      by_hits[hits].insert(count.at.function);
+  for (const auto& [hits, functions] : by_hits) {
+    // A timer of just this length has to expire too.
+    const int64_t period_ns = behaviour.late_ns / static_cast<int64_t>(hits) * 5 / 4;
+    int64_t rounded_ns = kShortestTimerNs;
+    while (rounded_ns < period_ns) rounded_ns *= 2;
+    timers_[rounded_ns] = std::max(timers_[rounded_ns], functions.size());
+  }
   states_.push_back({std::move(behaviour.calm), std::move(behaviour.steady)});
 }
 
@@ -138,8 +143,8 @@ bool HealthyTest::IsLikeControl(const Behaviour& behaviour) const {
 std::vector<int64_t> HealthyTest::TimersNs() const {
   std::vector<int64_t> periods;
   for (const auto& [period_ns, functions] : timers_)
-    if (functions.size() >= kFunctionsOfTimer) periods.push_back(period_ns);
-  std::ranges::stable_sort(periods, std::greater(), [&](int64_t period_ns) { return timers_.at(period_ns).size(); });
+    if (functions >= kFunctionsOfTimer) periods.push_back(period_ns);
+  std::ranges::stable_sort(periods, std::greater(), [&](int64_t period_ns) { return timers_.at(period_ns); });
   return periods;
 }
 

@@ -39,6 +39,7 @@ struct Behaviour {
   std::map<model::BranchOutcome, int> takers = {}, keepers = {};
   std::set<std::string> talking = {};  // The nodes that exchange data with a server in the last windows.
   bool fails_to_connect = false;       // Some node does, in the last windows.
+  bool churns = false;                 // The same of opening a connection or starting a process.
   bool has_crash = false;
   bool is_held = false;
   size_t servers = 0;  // That outlived the watch.
@@ -82,7 +83,7 @@ class HealthyTest {
   Outcomes usual_;
   bool kills_servers_ = false;
   std::vector<State> states_;
-  std::map<int64_t, std::set<model::FunctionId>> timers_;
+  std::map<int64_t, size_t> timers_;  // How many functions run with each period.
 };
 
 }  // namespace csnake::fca

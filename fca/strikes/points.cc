@@ -1,6 +1,7 @@
 #include "fca/strikes/points.h"
 
 #include <algorithm>
+#include <initializer_list>
 #include <map>
 #include <optional>
 #include <string>
@@ -14,18 +15,18 @@ using model::HeldWatch;
 
 constexpr int64_t kEndingNs = 100'000'000;  // What a process does so shortly before its end is its shutdown.
 
-constexpr int64_t kHandshakeNs = 500'000'000;
+constexpr int64_t kNearNs = 2'000'000;  // A step begins so soon after its message has come.
 
-// When each node has got a connection with a server.
+// When each node has done something with a server, in ascending order.
 using Links = std::map<std::string, std::vector<int64_t>>;
 
-Links LinksIn(const model::Trace& trace) {
+Links LinksIn(const model::Trace& trace, std::initializer_list<model::StepKind> kinds) {
   Links links;
   for (const model::Occurrence& one : trace.occurrences)
     if (const model::Action& action = trace.ActionOf(one);
-        action.kind == model::StepKind::kConnect && !action.peer.empty()) {
+        std::ranges::contains(kinds, action.kind) && !action.peer.empty()) {
       links[action.node].push_back(one.at_ns);
-      links[action.peer].push_back(one.at_ns);
+      if (action.kind == model::StepKind::kConnect) links[action.peer].push_back(one.at_ns);
     }
   return links;
 }
@@ -53,7 +54,7 @@ std::vector<RareStep> StepsAmong(const HeldWatch& watch, const std::vector<First
   for (const FirstHit& hit : hits)
     if (most[{hit.count->process, hit.count->at.function}] <= kRareHits)
       wakes[{hit.count->process, hit.count->wake}].push_back(hit);
-  const Links links = LinksIn(watch.trace);
+  const Links links = LinksIn(watch.trace, {model::StepKind::kSend, model::StepKind::kReceive});
   std::vector<RareStep> steps;
   for (const auto& [wake, own] : wakes) {
     const model::TestProcess& process = watch.processes[wake.first];
@@ -66,10 +67,10 @@ std::vector<RareStep> StepsAmong(const HeldWatch& watch, const std::vector<First
                   .hits = std::max<uint64_t>(1, main.count->before.count),
                   .at_ns = own.front().at_ns - watch.begin_ns,
                   .may_signal = !process.is_first && !process.is_fork};
-    if (const auto times = links.find(process.node); times != links.end())
-      step.follows_connect = std::ranges::any_of(times->second, [&](int64_t at_ns) {
-        return own.back().at_ns >= at_ns && own.front().at_ns - at_ns < kHandshakeNs;
-      });
+    if (const auto times = links.find(process.node); times != links.end()) {
+      const auto next = std::ranges::lower_bound(times->second, own.front().at_ns - kNearNs);
+      step.talks_to_server = next != times->second.end() && *next <= own.back().at_ns + kNearNs;
+    }
     for (const FirstHit& hit : own) step.outcomes.push_back(hit.count->at);
     std::ranges::sort(step.outcomes);
     steps.push_back(std::move(step));
@@ -90,7 +91,7 @@ int64_t LonelyFromNs(const HeldWatch& watch) {
 }  // namespace
 
 RareSteps StepsOfBaseline(const HeldWatch& baseline) {
-  const Links linked = LinksIn(baseline.trace);
+  const Links linked = LinksIn(baseline.trace, {model::StepKind::kConnect});
   const int64_t lonely_ns = LonelyFromNs(baseline);
   std::vector<FirstHit> hits;
   for (const BranchCount& count : baseline.counts) {

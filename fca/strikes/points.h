@@ -18,7 +18,7 @@ struct RareStep {
   Outcomes outcomes = {};         // That were new in it.
   int64_t at_ns = 0;              // Since the beginning of the run.
   bool may_signal = false;        // Its process is neither the test's own nor a fork.
-  bool follows_connect = false;   // Its process has just got a connection with a server.
+  bool talks_to_server = false;   // As a handshake does. Only the first messages of a connection are all known.
 };
 
 struct RareSteps {

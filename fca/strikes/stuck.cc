@@ -65,6 +65,11 @@ bool IsCutOff(const model::Strike& strike, const Behaviour& own, std::span<const
   });
 }
 
+bool IsForDebugging(const std::string& line) {
+  return std::ranges::any_of(std::array{"DBG", "DEBUG", "debug", "TRACE"},
+                             [&](const char* level) { return line.contains(level); });
+}
+
 StrikeVerdict OfCrash(const HeldWatch& watch, const HealthyTest& healthy) {
   std::set<model::BranchOutcome> signs;
   // A crash need not take any new branch, and its program and signal then stand for one.
@@ -107,8 +112,11 @@ StrikeVerdict JudgeStrike(const model::Strike& strike, const HeldWatch& watch, s
   if (watch.lacks_server && own.fails_to_connect && std::ranges::none_of(controls, &Behaviour::fails_to_connect))
     return verdict;
   const size_t fewer = InFewer(Without(lasting, verdict.stopped), own, controls, &Behaviour::keepers).size();
+  // A server that polls an idle client's connection repeats branches too, and has not completed that client's request.
+  const bool keeps_trying = !own.is_held || (own.churns && std::ranges::none_of(controls, &Behaviour::churns));
+  const size_t lost = fewer + verdict.stopped.size() + (keeps_trying ? verdict.unreached.size() : 0);
   if (verdict.repeated.size() >= kTellingOutcomes && HasOwnCode(verdict.repeated, healthy) &&
-      fewer + verdict.stopped.size() + verdict.unreached.size() >= kTellingOutcomes) {
+      lost >= kTellingOutcomes) {
     verdict.outcome = StrikeOutcome::kRepeats;
     verdict.signs = verdict.repeated;
   } else if (own.is_held && verdict.stopped.size() >= kTellingOutcomes && IsCutOff(strike, own, controls)) {
@@ -129,7 +137,8 @@ std::string ComplaintOf(const HeldWatch& control, size_t servers) {
     std::set<ptrdiff_t>& own = windows[one.action];
     const bool is_new =
         own.insert(std::ranges::upper_bound(control.bounds_ns, one.at_ns) - control.bounds_ns.begin()).second;
-    if (is_new && own.size() == model::kLastWindows && model::TellsOfTrouble(one.line)) return one.line;
+    if (is_new && own.size() == model::kLastWindows && model::TellsOfTrouble(one.line) && !IsForDebugging(one.line))
+      return one.line;
   }
   return "";
 }

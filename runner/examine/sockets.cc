@@ -79,9 +79,11 @@ model::Result<int> ResetSockets(pid_t process, const std::set<uint64_t>& inodes)
       return model::Fail(model::Code::kUnavailable, "the kernel refused access to the socket (pidfd_getfd)");
     // The process may have given the descriptor to another file meanwhile.
     if (!socket || fstat(*socket, &status) != 0 || !inodes.contains(status.st_ino)) continue;
-    // A connect to no address resets TCP. A Unix socket can only be shut down.
+    // A connect to no address resets TCP. A Unix socket can only be shut down. After a real reset a socket is readable
+    // too, so both happen to TCP: a program that waits only for that would spin.
     const sockaddr nowhere{.sa_family = AF_UNSPEC, .sa_data = {}};
-    count += connect(*socket, &nowhere, sizeof nowhere) == 0 || shutdown(*socket, SHUT_RDWR) == 0 ? 1 : 0;
+    const bool is_reset = connect(*socket, &nowhere, sizeof nowhere) == 0;
+    count += shutdown(*socket, SHUT_RDWR) == 0 || is_reset ? 1 : 0;
   }
   return count;
 }

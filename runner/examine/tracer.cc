@@ -74,7 +74,7 @@ model::Result<std::unique_ptr<Tracer>> Tracer::Make(const std::string& directory
   auto page = MakeSharedPage<csnake_trace>(made->file_ = folder + "/page");
   if (!page) return std::unexpected(page.error());
   made->page_ = *std::move(page);
-  made->page_->lacks_stacks = nodes == Nodes::kProcesses ? 1 : 0;
+  made->page_->is_of_test = nodes == Nodes::kProcesses ? 1 : 0;
   return made;
 }
 

@@ -18,6 +18,7 @@ typedef struct Descriptor {
   uint8_t kind;
   uint8_t has_ended;     /* Its end was noted. */
   uint8_t awaits_answer; /* It has sent or connected since it last received. */
+  uint8_t moves; /* Sends and receives, up to kFirstMoves. */
   uint32_t forks;        /* Of this process, when it last used the descriptor. */
   uint32_t client;
   struct csnake_address server;
@@ -187,6 +188,8 @@ int Accepted(int result) {
   return result;
 }
 
+enum { kFirstMoves = 32 };
+
 /* Traffic is noted when it begins, and then once a second. */
 static void Moved(int file, int way, const struct sockaddr* peer, socklen_t peer_bytes, size_t bytes) {
   Descriptor* const known = Known(file);
@@ -195,7 +198,10 @@ static void Moved(int file, int way, const struct sockaddr* peer, socklen_t peer
   known->awaits_answer = way == kOut;
   known->forks = forks;
   const int64_t now_ns = NowNs();
-  if ((known->noted_ns[way] != 0 && now_ns - known->noted_ns[way] < kNsPerSecond) || !IsStill(file, known)) return;
+  const int is_early = IsOfTest() && known->moves < kFirstMoves;
+  if (is_early) ++known->moves;
+  if ((!is_early && known->noted_ns[way] != 0 && now_ns - known->noted_ns[way] < kNsPerSecond) || !IsStill(file, known))
+    return;
   struct csnake_note note = NoteOn(known, way == kOut ? CSNAKE_STEP_SEND : CSNAKE_STEP_RECEIVE);
   note.sent = way == kOut ? known->bytes[way] - known->noted_bytes[way] : 0;
   note.received = way == kIn ? known->bytes[way] - known->noted_bytes[way] : 0;

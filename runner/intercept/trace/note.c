@@ -38,6 +38,8 @@ void OpenPage(void) {
 
 int IsTraced(void) { return page != NULL; }
 
+int IsOfTest(void) { return page->is_of_test != 0; }
+
 int64_t NowNs(void) {
   struct timespec now = {0, 0};
   clock_gettime(CLOCK_MONOTONIC, &now);
@@ -101,7 +103,7 @@ void Note(struct csnake_note* note) {
   if (note->at_ns == 0) note->at_ns = NowNs();
   if (note->process == 0) note->process = getpid();
   is_unwinding = 1;
-  if (!page->lacks_stacks && MayUnwind(note)) AddStack(note);
+  if (!page->is_of_test && MayUnwind(note)) AddStack(note);
   is_unwinding = 0;
   const uint64_t before = __atomic_fetch_add(&page->begun, 1, __ATOMIC_RELAXED);
   struct csnake_note* const place = &page->notes[before % CSNAKE_TRACE_NOTES];

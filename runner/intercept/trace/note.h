@@ -16,6 +16,7 @@
 
 void OpenPage(void);
 int IsTraced(void);
+int IsOfTest(void);  /* Only if it is traced. */
 int64_t NowNs(void); /* The program's own clock, which may be simulated. */
 
 /* Appends to the note's text as much as fits. */

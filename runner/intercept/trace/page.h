@@ -59,7 +59,7 @@ struct csnake_note {
 struct csnake_trace {
   uint64_t begun; /* The notes that were begun. Each takes the place of an older one. */
   uint32_t modules;
-  uint32_t lacks_stacks; /* 1: csnake does not want them. */
+  uint32_t is_of_test; /* 1: notes have no stacks, and each of the first messages of a connection is noted. */
   char paths[CSNAKE_TRACE_MODULES][CSNAKE_TRACE_PATH];
   struct csnake_note notes[CSNAKE_TRACE_NOTES];
 };

@@ -34,7 +34,7 @@ using model::Result;
 using State = model::HeldWatch::State;
 
 constexpr int64_t kSecondNs = 1'000'000'000;
-constexpr int64_t kShortStepNs = 5'000'000;  // So long a thread may stand at its point.
+constexpr int64_t kShortStepNs = 2'000'000;  // So long a thread may stand at its point.
 constexpr int64_t kLongStepNs = kSecondNs / 2;
 constexpr int64_t kTraceEveryNs = kSecondNs / 10;
 constexpr int64_t kStepsInRun = 200;
@@ -44,6 +44,11 @@ constexpr auto kBusyWindow = std::chrono::seconds(2);
 constexpr size_t kWindowsBeforeAsking = 3;
 constexpr int kKillWaitMs = 5'000;
 constexpr size_t kOutputBytes = size_t{1} << 20;
+
+// Of model::kWindowEnds.
+int64_t UnitNs(const config::Config& config) {
+  return kSecondNs * std::max<int64_t>(1, (config.delay_max_total_ns + kLongWindowNs - 1) / kLongWindowNs);
+}
 
 class StruckTest {
  public:
@@ -201,10 +206,12 @@ class StruckTest {
   Result<bool> Make(size_t number, const BranchCounts::Stopped& stopped) {
     const model::StrikeEvent& event = request_.events[number];
     const bool driver_goes_on = event.length_ns > 0 && event.kind != EventKind::kPause;
-    listeners_.merge(ListenersAmong(tree_.Find()));
     if (!driver_goes_on && stopped.thread != first_)
       if (auto good = Hold(0); !good) return std::unexpected(good.error());
-    if (!is_held_) before_ = LivingServers();
+    if (!is_held_) {
+      listeners_.merge(ListenersAmong(tree_.Find()));
+      before_ = LivingServers();
+    }
     const auto is_made = Begin(event, stopped);
     if (!is_made || !*is_made) return is_made;
     counts_->Release(number, event.kind == EventKind::kStall ? NowNs() + event.length_ns : 0);
@@ -295,7 +302,7 @@ class StruckTest {
     });
     if (!is_held) return std::unexpected(is_held.error());
     is_held_ = *is_held;
-    if (is_held_) NoteServers(hooked);
+    if (is_held_) NoteServers();
     return {};
   }
 
@@ -308,12 +315,14 @@ class StruckTest {
     return living;
   }
 
-  void NoteServers(std::span<const CountedProcess> hooked) {
+  // Processes compute while the clock stands, so one may have started since the driver was held.
+  void NoteServers() {
     std::set<pid_t> serving = ListenersAmong(tree_.Find());
     // The driver may listen too.
     std::erase_if(serving, [&](pid_t process) { return !HasHooks(process) && IsStopped(process); });
     listeners_.insert(serving.begin(), serving.end());
     serving.insert_range(work_.Find());
+    const std::vector<CountedProcess> hooked = counts_->Processes();
     HoldClients(tree_, hooked, serving);
     tracer_->Look(NowNs());
     const TestServers servers(hooked, first_, listeners_, residents_, tracer_->Read(false));
@@ -327,14 +336,14 @@ class StruckTest {
   }
 
   void Watch() {
-    const int64_t unit_ns =
-        kSecondNs * std::max<int64_t>(1, (config_.delay_max_total_ns + kLongWindowNs - 1) / kLongWindowNs);
+    const int64_t unit_ns = UnitNs(config_);
+    const int64_t hurry_ns = NowNs() + (request_.is_patient ? PatienceNs(config_) : 0);
     int begin = 0;
     for (const int end : model::kWindowEnds) {
       const int64_t end_ns = NowNs() + (unit_ns * (end - std::exchange(begin, end)));
       const Instant busy = std::chrono::steady_clock::now() + kBusyWindow;
       const bool goes_on = StepUntil(end_ns, kLongStepNs, [&] {
-        return NowNs() >= end_ns || (clock_ && std::chrono::steady_clock::now() > busy);
+        return NowNs() >= end_ns || (clock_ && NowNs() >= hurry_ns && std::chrono::steady_clock::now() > busy);
       });
       EndSpan();
       if (!goes_on || HasLostServer()) return;
@@ -427,6 +436,10 @@ class StruckTest {
 };
 
 }  // namespace
+
+int64_t PatienceNs(const config::Config& config) {
+  return UnitNs(config) * model::kWindowEnds[model::kWindowEnds.size() - model::kLastWindows - 1];
+}
 
 Result<StrikeRun> RunStrike(const config::Config& config, const StrikeRequest& request, RunDirectories& directories,
                             const std::atomic<int>& stop) {

@@ -22,12 +22,16 @@
 
 namespace csnake::runner {
 
+// So long must a failure last to have outlasted every timeout.
+int64_t PatienceNs(const config::Config& config);
+
 struct StrikeRequest {
   const Target* target = nullptr;
   std::vector<model::StrikeEvent> events = {};  // None: the test runs to its end.
   model::Clock clock = model::Clock::kReal;
   std::set<std::string> residents = {};  // As the baseline run has shown them.
   int64_t limit_ns = 0;                  // For the test to reach each point, or its end; on its own clock.
+  bool is_patient = false;               // Even busy servers are watched for longer than any timeout.
   Instant end_by = Instant::max();
   // It is asked after some windows, with the counts so far and no trace. Empty: the watch has all windows.
   std::function<bool(const model::HeldWatch&)> goes_on = {};

@@ -31,8 +31,11 @@ loop() {
   repair
   build
   expect 0 "fixed" csnake gate --budget 5runs
-  expect 0 "done: no cycle found" strike
-  expect 0 "0 strikes made now" csnake run --strikes only --budget all
+  # Each baseline run shows a few other steps, but what is stored is not made again.
+  csnake run -v --fresh --strikes only --budget all 2>first.log | grep -q "done: no cycle found" || die "the fix has a finding"
+  csnake run -v --strikes only --budget all 2>second.log >/dev/null
+  made() { grep -h '^csnake: join: ' "$@" | sed 's/: [^:]*$//' | sort -u; }
+  [[ -n $(made first.log) && -z $(comm -12 <(made first.log) <(made second.log)) ]] || die "strikes were made twice"
 }
 
 others() {
@@ -54,7 +57,7 @@ others() {
   cp replica.good replica.c
 
   # The test itself leads the servers into a loop.
-  sed -i 's/^static bool is_sending_state;/static bool is_sending_state = true;/; s/refused a join/a join failed/' leader.c
+  sed -i 's/if (is_sending_state) {/if (!has_joined) {/; s/refused a join/a join failed/' leader.c
   sed -i 's/^exit 1/exit 0/' test_join.sh
   build
   expect 0 "check that join intends this: without any event, its servers keep logging: a join failed" strike

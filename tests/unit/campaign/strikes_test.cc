@@ -74,6 +74,12 @@ TEST(StrikePlan, PutsASecondEventIntoTheRecoveryFromAFirstOnlyOnce) {
   EXPECT_EQ(plan.Next(), std::nullopt);
 }
 
+TEST(PausesFor, OutlastTheBusiestTimersAFewHeartbeatsAndTheLongestTimeout) {
+  EXPECT_EQ(PausesFor(std::vector<int64_t>{10, 3, 7}, 100), (std::set<int64_t>{3, 10, 40, 100}));
+  EXPECT_EQ(PausesFor(std::vector<int64_t>{50, 200}, 100), (std::set<int64_t>{50, 100}));
+  EXPECT_TRUE(PausesFor({}, 100).empty());
+}
+
 TEST(ConditionIn, IsTheTextBetweenItsParentheses) {
   EXPECT_EQ(ConditionIn("  } else if (f(a) &&\r\n\t b) return;\n"), "f(a) && b");
   EXPECT_EQ(ConditionIn("for (int i = 0; i < n; ++i) {"), "i < n");

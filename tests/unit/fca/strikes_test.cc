@@ -113,9 +113,16 @@ TEST_F(Strikes, NewSteadyWorkWithoutLostProgressIsNoFailure) {
 
 TEST_F(Strikes, OneServerMayBeStuckWhileAnotherCompletesTheSameRecovery) {
   controls_.clear();
-  Control(Joined().Once(kReplica, kWelcome));
+  Control(Joined().Repeats(kReplica, kHeartbeat));
   Watch one = Joined();
   EXPECT_EQ(Judge(one.Repeats(kReplica, kRetry)).outcome, StrikeOutcome::kRepeats);
+}
+
+TEST_F(Strikes, PollingWithAnUnfinishedRequestCountsOnlyWithNewAttempts) {
+  Watch polls;
+  polls.Repeats(kLeader, kHeartbeat).Repeats(kLeader, kRetry).Keeps({StepKind::kSend, "leader", "replica"});
+  EXPECT_EQ(Judge(polls).outcome, StrikeOutcome::kRecovered);
+  EXPECT_EQ(Judge(polls.Keeps({StepKind::kConnect, "replica", "leader"})).outcome, StrikeOutcome::kRepeats);
 }
 
 TEST_F(Strikes, WhatAControlAtAnotherPointKeepsDoingIsUsual) {
@@ -189,7 +196,8 @@ TEST_F(Strikes, TheFailingStepIsTheDepartureThatLeadsToTroubleAndNotTheTimerBefo
   Watch failed = Refused();
   failed.Keeps({StepKind::kLog, "leader", "", "refused"});
   model::Catalogue catalogue;
-  for (const auto& [id, name] : {std::pair(kJoin, "HandleJoin"), {kRetry, "Retry"}, {kRefusal, "Refuse"}})
+  for (const auto& [id, name] :
+       {std::pair(kJoin, "HandleJoin"), {kRetry, "Retry"}, {kRefusal, "Refuse"}, {kHeartbeat, "Beat"}})
     catalogue.functions[{id}] = {.id = {id}, .name = name, .file = "a.c", .line = 1, .branches = {}};
   Watch control = Joined();
   const StrikeVerdict verdict = Judge(failed);
@@ -206,7 +214,8 @@ TEST_F(Strikes, TheFailingStepIsTheDepartureThatLeadsToTroubleAndNotTheTimerBefo
 
 TEST(RareSteps, AreTheWakesOfRareFunctionsBetweenTheFirstLinkAndTheEnd) {
   HeldWatch baseline = *Watch(HeldWatch::State::kEnded);
-  baseline.trace = {.actions = {{StepKind::kConnect, "replica", "leader"}}, .occurrences = {{.at_ns = kSecond}}};
+  baseline.trace = {.actions = {{StepKind::kConnect, "replica", "leader"}, {StepKind::kReceive, "leader", "replica"}},
+                    .occurrences = {{.at_ns = kSecond}, {.at_ns = kSecond, .action = 1}}};
   for (model::TestProcess& process : baseline.processes) process.end_ns = 9 * kSecond;
   const auto add = [&](BranchOutcome at, uint32_t wake, int64_t at_ns, uint64_t hits) {
     baseline.counts.push_back({.at = at, .rank = 1, .wake = wake, .before = {hits, at_ns}});
@@ -223,8 +232,8 @@ TEST(RareSteps, AreTheWakesOfRareFunctionsBetweenTheFirstLinkAndTheEnd) {
   EXPECT_EQ(found.steps[0].begin.at, At(kJoin, 0));
   EXPECT_EQ(found.steps[0].end.at, At(kJoin, 1));
   EXPECT_EQ(found.steps[0].hits, 2U);
-  EXPECT_TRUE(found.steps[0].follows_connect);
-  EXPECT_FALSE(found.steps[1].follows_connect);
+  EXPECT_TRUE(found.steps[0].talks_to_server);
+  EXPECT_FALSE(found.steps[1].talks_to_server);
 }
 
 }  // namespace
