@@ -50,12 +50,9 @@ bool NamesSending(std::string name) {
 
 // The calls that send a datagram come first, then the errors of a network that a test simulates.
 std::vector<model::SiteId> SendsIn(const model::Catalogue& catalogue, const fca::RareSteps& steps) {
-  std::set<model::FunctionId> reached;
-  for (const fca::RareStep& step : steps.steps)
-    for (const model::BranchOutcome& outcome : step.outcomes) reached.insert(outcome.function);
   std::vector<model::SiteId> calls, errors;
   for (const auto& [id, site] : catalogue.sites) {
-    if (!site.excluded.empty() || !reached.contains(site.function)) continue;
+    if (!site.excluded.empty() || !steps.functions.contains(site.function)) continue;
     if (site.kind == model::Kind::kLibraryError && NamesSending(site.text.substr(0, site.text.find('('))))
       calls.push_back(id);
     if (const model::Function* function = catalogue.Find(site.function);
@@ -213,9 +210,13 @@ class StrikeSearch {
     const fca::RareSteps& steps = test->steps();
     StrikeMeans means{name, steps.has_links, PausesFor(test->TimersNs(), setting_.config.delay_max_total_ns)};
     if (!steps.has_links) means.sends = SendsIn(*catalogue_, steps);
+    const size_t choices = plan_.Choices();
     for (const fca::RareStep& step : steps.steps) plan_.AddStep(means, step, CostS(*test, step));
+    if (plan_.Choices() == choices)
+      report_.left_out[name] = steps.steps.empty() ? "it passes no step that is rare enough"
+                                                   : "it has no connection, timer or sending call to disturb";
     known_.emplace(name, Known{std::move(test), std::move(means)});
-    ++report_.tests;
+    report_.tests += report_.left_out.contains(name) ? 0U : 1U;
   }
 
   static double CostS(const TestUnderStrikes& test, const fca::RareStep& step) {

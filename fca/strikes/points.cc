@@ -4,7 +4,9 @@
 #include <initializer_list>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <string>
+#include <tuple>
 #include <utility>
 
 namespace csnake::fca {
@@ -44,20 +46,24 @@ const FirstHit& FirstOfMainFunction(const std::vector<FirstHit>& hits) {
 }
 
 // What a helper of the whole program does for the first time depends on chance, so only rare functions make a step.
+// A test that simulates its network does not wait between messages, so the rare outcomes of each function are a step.
 std::vector<RareStep> StepsAmong(const HeldWatch& watch, const std::vector<FirstHit>& hits) {
   std::map<std::pair<size_t, model::FunctionId>, uint64_t> most;
   for (const BranchCount& count : watch.counts) {
     uint64_t& of_function = most[{count.process, count.at.function}];
     of_function = std::max(of_function, count.before.count);
   }
-  std::map<std::pair<size_t, uint32_t>, std::vector<FirstHit>> wakes;
-  for (const FirstHit& hit : hits)
-    if (most[{hit.count->process, hit.count->at.function}] <= kRareHits)
-      wakes[{hit.count->process, hit.count->wake}].push_back(hit);
   const Links links = LinksIn(watch.trace, {model::StepKind::kSend, model::StepKind::kReceive});
+  std::map<std::tuple<size_t, uint32_t, model::FunctionId>, std::vector<FirstHit>> wakes;
+  for (const FirstHit& hit : hits) {
+    const BranchCount& count = *hit.count;
+    const bool simulates = links.empty() && watch.processes[count.process].is_first;
+    if ((simulates ? count.before.count : most[{count.process, count.at.function}]) <= kRareHits)
+      wakes[{count.process, count.wake, simulates ? count.at.function : model::FunctionId{}}].push_back(hit);
+  }
   std::vector<RareStep> steps;
-  for (const auto& [wake, own] : wakes) {
-    const model::TestProcess& process = watch.processes[wake.first];
+  for (const std::vector<FirstHit>& own : wakes | std::views::values) {
+    const model::TestProcess& process = watch.processes[own.front().count->process];
     const auto point = [&](const FirstHit& hit) {
       return model::StrikePoint{hit.count->at, process.program, hit.count->rank};
     };
@@ -94,7 +100,9 @@ RareSteps StepsOfBaseline(const HeldWatch& baseline) {
   const Links linked = LinksIn(baseline.trace, {model::StepKind::kConnect});
   const int64_t lonely_ns = LonelyFromNs(baseline);
   std::vector<FirstHit> hits;
+  std::set<model::FunctionId> functions;
   for (const BranchCount& count : baseline.counts) {
+    functions.insert(count.at.function);
     const model::TestProcess& process = baseline.processes[count.process];
     const int64_t at_ns = count.before.first_ns;
     const auto link = linked.find(process.node);
@@ -102,7 +110,7 @@ RareSteps StepsOfBaseline(const HeldWatch& baseline) {
     if (!process.is_first && !process.is_fork && process.end_ns != 0 && at_ns > process.end_ns - kEndingNs) continue;
     if (at_ns < lonely_ns) hits.push_back({&count, at_ns});
   }
-  return {StepsAmong(baseline, hits), !linked.empty()};
+  return {StepsAmong(baseline, hits), !linked.empty(), std::move(functions)};
 }
 
 std::vector<RareStep> StepsOfRecovery(const HeldWatch& recovered, const HealthyTest& healthy) {

@@ -5,7 +5,7 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
+#include <set>
 #include <vector>
 
 #include "fca/strikes/healthy.h"
@@ -23,7 +23,8 @@ struct RareStep {
 
 struct RareSteps {
   std::vector<RareStep> steps = {};
-  bool has_links = false;  // Servers open connections to servers.
+  bool has_links = false;                      // Servers open connections to servers.
+  std::set<model::FunctionId> functions = {};  // All that the run has reached, the frequent ones too.
 };
 
 // Where servers have connections, the start-up before a server's first one and the end of the test are left out.

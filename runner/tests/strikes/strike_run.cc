@@ -394,6 +394,9 @@ class StruckTest {
   }
 
   model::HeldWatch Read() {
+    // A short test may have ended before Launch() looked for its process.
+    if (const std::vector<CountedProcess> hooked = counts_->Processes(); first_ == 0 && !hooked.empty())
+      first_ = hooked.front().pid;
     tracer_->Look(NowNs());
     tracer_->NoteProcesses({}, NowNs());
     const model::Trace trace = tracer_->Read(false);

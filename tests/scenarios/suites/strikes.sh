@@ -1,5 +1,5 @@
 #!/bin/bash
-# strikes.sh loop|others|threads: strikes in examples/stuck-join, and in variants of it.
+# strikes.sh loop|others|threads|simulated: strikes in examples/stuck-join, and in variants of it.
 # shellcheck source=tests/scenarios/lib.sh
 source "$(dirname "$0")/../lib.sh"
 cp -r "$here/../../examples/stuck-join" "$work/project"
@@ -119,6 +119,63 @@ END
   repair
   csnake-cc -O2 both.c -o both -pthread
   expect 0 "done: no cycle found" strike
+}
+
+# One thread drives a leader and a follower through a simulated network. The leader sends its snapshot only once.
+simulated() {
+  cat >cluster.c <<'END'
+enum Kind { kNone, kAppend, kSnapshot };
+static enum Kind in_flight;
+static int has_sent_snapshot, has_snapshot, is_refused, refusals, committed;
+int SendMessage(enum Kind kind) {
+  if (in_flight != kNone) return -1;
+  in_flight = kind;
+  return 0;
+}
+void CatchUp(void) {
+  if (has_sent_snapshot) {
+    if (refusals > 1) refusals = 1;
+    SendMessage(kAppend);
+    return;
+  }
+  has_sent_snapshot = 1;
+  SendMessage(kSnapshot);
+}
+void Lead(void) {
+  if (is_refused) CatchUp();
+  else SendMessage(kAppend);
+}
+void Commit(void) {
+  if (committed < 1000) ++committed;
+  if (is_refused) is_refused = 0;
+  if (refusals > 0) refusals = 0;
+}
+void Follow(void) {
+  if (in_flight == kSnapshot) has_snapshot = 1;
+  if (has_snapshot) Commit();
+  else is_refused = 1, ++refusals;
+  in_flight = kNone;
+}
+int main(void) {
+  for (int tick = 0; tick < 500; ++tick) Lead(), Follow();
+  return committed > 400 ? 0 : 1;
+}
+END
+  cat >csnake.yml <<'END'
+version: 1
+tests:
+  - {adapter: command, name: cluster, binary: cluster, run: [./cluster]}
+END
+  csnake-cc -O2 cluster.c -o cluster
+  expect 0 "found: A recovery keeps failing" strike --until-found
+  expect 0 "has_sent_snapshot" csnake show "$(first_id)"
+  sed -i 's/^  has_sent_snapshot = 1;$//; s/SendMessage(kSnapshot);/has_sent_snapshot = SendMessage(kSnapshot) == 0;/' cluster.c
+  csnake-cc -O2 cluster.c -o cluster
+  expect 0 "done: no cycle found" strike
+
+  sed -i 's/SendMessage/Put/g' cluster.c
+  csnake-cc -O2 cluster.c -o cluster
+  expect 0 "no strikes: cluster: it has no connection, timer or sending call to disturb" strike
 }
 
 "$1"
