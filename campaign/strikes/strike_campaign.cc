@@ -250,6 +250,7 @@ class StrikeSearch {
       sink_.OnMessage(runner::Severity::kWarning, "strikes reset no connections, because " + made.watch.refusal);
     if (options_.made) options_.made(strike.test, TriggerOfStrike(*catalogue_, strike), made.result.outcome);
     report_.made += made.result.outcome == StrikeOutcome::kNotMade ? 0 : 1;
+    report_.undecided += made.result.outcome == StrikeOutcome::kUndecided ? 1 : 0;
     Enter(std::move(made));
     if (steady_clock::now() - stored_at_ > kStoreEvery) Store();
   }

@@ -30,10 +30,11 @@ struct StrikeOptions {
 };
 
 struct StrikeReport {
-  size_t tests = 0;  // That have had their baseline run, of `listed`.
+  size_t tests = 0;  // That have strikes, of `listed`.
   size_t listed = 0;
-  size_t made = 0;  // By this call.
-  size_t left = 0;  // In those tests.
+  size_t made = 0;       // By this call.
+  size_t undecided = 0;  // Of `made`.
+  size_t left = 0;       // In those tests.
   size_t found = 0;
   std::map<std::string, std::string> left_out = {};  // Why, by the name of the test.
   // The same of a line that its servers keep logging without any event.

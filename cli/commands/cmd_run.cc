@@ -133,6 +133,9 @@ class RunCommand final : public Command {
     for (const auto& [test, line] : strikes.complaints)
       text += fmt::format("check that {} intends this: without any event, its servers keep logging: {}\n", test,
                           report::OneLine(line));
+    if (strikes.undecided > 0)
+      text += fmt::format("{} undecided: the test ended before it could be held, or no control was comparable\n",
+                          model::Counted(strikes.undecided, "strike"));
     return text + fmt::format("{} made now in {} of {}{}\n", model::Counted(strikes.made, "strike"), strikes.tests,
                               model::Counted(strikes.listed, "test"),
                               strikes.left > 0 ? fmt::format("; {} more are planned in these", strikes.left) : "");
@@ -194,7 +197,8 @@ class RunCommand final : public Command {
          {{"made", outlook.made},
           {"possible", outlook.possible},
           {"remaining_s", outlook.remaining_ns / 1'000'000'000}}},
-        {"strikes", {{"made", strikes.made}, {"left", strikes.left}, {"tests", strikes.tests}}},
+        {"strikes",
+         {{"made", strikes.made}, {"left", strikes.left}, {"undecided", strikes.undecided}, {"tests", strikes.tests}}},
         {"findings", findings}};
     return json.dump(1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
   }

@@ -136,7 +136,7 @@ void ProgressLine::OnProgress(const runner::Progress& progress) {
     std::fflush(stderr);
     drawn_ = true;
   } else {
-    std::fprintf(stderr, "%s\n", line.c_str());
+    PrintToLog(line + "\n");
   }
 }
 

@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <ranges>
+#include <regex>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -27,11 +28,18 @@ constexpr double kSecondNs = 1e9;
 struct Placed {
   Step step;
   bool departs = false;
+  bool departs_from_own = false;  // The same node took the other outcome in the control.
   bool is_new_to_recoveries = false;
   bool is_busy = false;
   bool leads_to_trouble = false;
   uint64_t hits = 0;
 };
+
+// The answer of a logging macro, such as a rate limit, decides nothing but a line of the log.
+bool AsksLogger(const std::string& condition) {
+  static const std::regex kMacro(R"(^!?[A-Z_]*LOG[A-Z_]*\()");
+  return std::regex_search(condition, kMacro);
+}
 
 // A burst is what one node does without a wait.
 bool AreOfOneBurst(const Placed& one, const Placed& next) {
@@ -56,6 +64,8 @@ class Explainer {
         healthy_(compared.healthy),
         catalogue_(catalogue),
         source_(source) {
+    for (const BranchCount& count : control_.counts)
+      taken_in_control_.emplace(control_.processes[count.process].node, count.at);
     for (const model::Occurrence& one : control_.trace.occurrences) {
       const model::Action& action = control_.trace.ActionOf(one);
       if (action.kind == StepKind::kLog && one.at_ns >= LateFromNs(control_)) usual_lines_.insert(action.text);
@@ -88,8 +98,12 @@ class Explainer {
   }
 
   Placed Place(const BranchCount& count, int64_t at_ns) const {
-    return {.step = StepOfBranch(failed_, count, at_ns),
-            .departs = !healthy_.WasTaken(count.at) && healthy_.WasTaken(count.at.Other()),
+    Step step = StepOfBranch(failed_, count, at_ns);
+    const bool departs = !healthy_.WasTaken(count.at) && healthy_.WasTaken(count.at.Other()) && !AsksLogger(step.text);
+    const bool departs_from_own = departs && taken_in_control_.contains({step.node, count.at.Other()});
+    return {.step = std::move(step),
+            .departs = departs,
+            .departs_from_own = departs_from_own,
             .is_new_to_recoveries = !healthy_.WasTakenInRecovery(count.at),
             .is_busy = healthy_.IsBusy(count.at.function),
             .hits = LateHits(failed_, count)};
@@ -225,12 +239,13 @@ class Explainer {
     }
   }
 
+  // A follower that sends each request on to its leader refuses it too, but only the leader has once accepted one.
   void AddFailing(std::vector<Placed> steps) {
     if (steps.empty()) return;
     NoteTrouble(steps);
     const auto fails = std::ranges::min_element(steps, {}, [](const Placed& one) {
       return std::tuple(!one.departs, one.step.kind != StepKind::kBranch, !one.leads_to_trouble, one.is_busy,
-                        !one.is_new_to_recoveries);
+                        !one.departs_from_own, !one.is_new_to_recoveries);
     });
     const auto place = static_cast<size_t>(fails - steps.begin());
     Name(Why::kFails, fails->step);
@@ -278,6 +293,7 @@ class Explainer {
   const model::Catalogue& catalogue_;
   const SourceLine& source_;
   std::set<std::string> usual_lines_;
+  std::set<std::pair<std::string, model::BranchOutcome>> taken_in_control_;  // By each node.
   model::Diagnosis diagnosis_;
 };
 

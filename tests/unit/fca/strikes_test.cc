@@ -212,6 +212,24 @@ TEST_F(Strikes, TheFailingStepIsTheDepartureThatLeadsToTroubleAndNotTheTimerBefo
   EXPECT_FALSE(diagnosis.missing.empty());
 }
 
+TEST_F(Strikes, TheFailingStepIsNeitherAFollowersRefusalNorALoggersRateLimit) {
+  Watch failed;
+  failed.Repeats(kReplica, kRetry).Takes(kReplica, At(kJoin, 0)).Keeps({StepKind::kLog, "replica", "", "not leader"});
+  failed.Takes(kLeader, At(kJoin, 0)).Takes(kLeader, At(kWelcome, 0, false)).Repeats(kLeader, kRefusal);
+  failed.Keeps({StepKind::kLog, "leader", "", "refused"});
+  model::Catalogue catalogue;
+  for (const auto& [id, name] : {std::pair(kJoin, "HandleJoin"), {kWelcome, "Reply"}})
+    catalogue.functions[{id}] = {.id = {id}, .name = name, .file = name, .line = 1, .branches = {}};
+  Watch control = Joined();
+  const StrikeVerdict verdict = Judge(failed);
+  const model::Diagnosis diagnosis =
+      ExplainStrike({*failed, *control, verdict, healthy_}, catalogue,
+                    [](const std::string& file, int) { return file == "Reply" ? "!LOG_IS_DROPPED(&limit)" : "busy"; });
+  ASSERT_NE(diagnosis.FailingStep(), nullptr);
+  EXPECT_EQ(diagnosis.FailingStep()->node, "leader");
+  EXPECT_EQ(diagnosis.FailingStep()->stack.front().function, "HandleJoin");
+}
+
 TEST(RareSteps, AreTheWakesOfRareFunctionsBetweenTheFirstLinkAndTheEnd) {
   HeldWatch baseline = *Watch(HeldWatch::State::kEnded);
   baseline.trace = {.actions = {{StepKind::kConnect, "replica", "leader"}, {StepKind::kReceive, "leader", "replica"}},

@@ -187,8 +187,9 @@ TEST_F(SoakTest, KillingCsnakeLeavesNothingRunning) {
 }
 
 TEST_F(SoakTest, HealthSurvivesOutputWithoutEnd) {
-  config::Soak soak =
-      Shell("i=0; while :; do i=$((i+1)); head -c 20000000 /dev/zero | tr '\\0' x; echo; echo \"ops/s: $i\"; done");
+  config::Soak soak = Shell(
+      "i=0; while :; do i=$((i+1)); head -c 20000000 /dev/zero | tr '\\0' x; echo; echo \"ops/s: $((i < 6 ? 1 : 6))\"; "
+      "done");
   soak.health = "ops/s: {number}";
   const auto started = Start(soak);
   // 120 MB; kept are 32.
