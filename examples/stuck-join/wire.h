@@ -13,7 +13,7 @@ enum { kHeartbeatMs = 1000, kMessageBytes = 16 };
 typedef char Message[kMessageBytes];
 
 static inline struct sockaddr_un AddressOf(const char* path) {
-  struct sockaddr_un address = {.sun_family = AF_UNIX};
+  struct sockaddr_un address = {.sun_family = AF_UNIX, .sun_path = ""};
   snprintf(address.sun_path, sizeof address.sun_path, "%s", path);
   return address;
 }
@@ -42,7 +42,8 @@ static inline void Send(int peer, const char* text) {
 }
 
 static inline bool AwaitMessage(int peer, int timeout_ms) {
-  return poll(&(struct pollfd){.fd = peer, .events = POLLIN}, 1, timeout_ms) > 0;
+  struct pollfd wanted = {.fd = peer, .events = POLLIN, .revents = 0};
+  return poll(&wanted, 1, timeout_ms) > 0;
 }
 
 static inline bool Receive(int peer, Message message) {

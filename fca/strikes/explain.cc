@@ -32,6 +32,7 @@ struct Placed {
   bool is_new_to_recoveries = false;
   bool is_busy = false;
   bool leads_to_trouble = false;
+  int64_t onset_ns = 0;  // When it was first taken after the event.
   uint64_t hits = 0;
 };
 
@@ -46,13 +47,20 @@ bool AreOfOneBurst(const Placed& one, const Placed& next) {
   return one.step.node == next.step.node && next.step.at_ns - one.step.at_ns < kBurstGapNs;
 }
 
-// A departure that leads to nothing but steady work is a side effect, such as a logger's rate limit.
+// A departure that leads to nothing but steady work is a side effect.
 void DropIdleBursts(std::vector<Placed>& steps) {
   std::ranges::stable_sort(steps, {}, [](const Placed& one) { return one.step.at_ns; });
   std::vector<Placed> kept;
   for (const auto burst : steps | std::views::chunk_by(AreOfOneBurst))
     if (!std::ranges::all_of(burst, &Placed::is_busy)) kept.append_range(burst);
   if (!kept.empty()) steps = std::move(kept);
+}
+
+// A step that the first rounds lack is an effect of the repetition, such as a logger's rate limit, and not its cause.
+void DropLateSteps(int64_t period_ns, std::vector<Placed>& steps) {
+  auto onsets = steps | std::views::transform(&Placed::onset_ns) | std::ranges::to<std::vector>();
+  std::ranges::sort(onsets);
+  std::erase_if(steps, [&](const Placed& one) { return one.onset_ns > onsets[onsets.size() / 2] + (2 * period_ns); });
 }
 
 class Explainer {
@@ -106,6 +114,7 @@ class Explainer {
             .departs_from_own = departs_from_own,
             .is_new_to_recoveries = !healthy_.WasTakenInRecovery(count.at),
             .is_busy = healthy_.IsBusy(count.at.function),
+            .onset_ns = FirstAfter(count).value_or(0),
             .hits = LateHits(failed_, count)};
   }
 
@@ -158,6 +167,7 @@ class Explainer {
       return (one.is_busy && !one.departs) || one.hits > (2 * rounds) + 1 || 2 * one.hits < rounds;
     };
     if (!std::ranges::all_of(steps, is_apart)) std::erase_if(steps, is_apart);
+    DropLateSteps(period_ns, steps);
     const int64_t from_ns = failed_.bounds_ns[failed_.Windows() - 1];
     steps.append_range(CallsIn(failed_, from_ns, from_ns + period_ns));
     DropIdleBursts(steps);

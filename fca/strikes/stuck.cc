@@ -74,7 +74,7 @@ StrikeVerdict OfCrash(const HeldWatch& watch, const HealthyTest& healthy) {
   std::set<model::BranchOutcome> signs;
   // A crash need not take any new branch, and its program and signal then stand for one.
   for (const model::TestProcess& process : watch.processes)
-    if (!process.crash.empty()) signs.insert({{model::Hash(process.crash, model::Hash(process.program))}});
+    if (!process.crash.empty()) signs.insert({.function = {model::Hash(process.crash, model::Hash(process.program))}});
   for (const model::BranchCount& count : watch.counts)
     if (!watch.processes[count.process].crash.empty() && count.before.count == 0 && !healthy.WasTaken(count.at))
       signs.insert(count.at);

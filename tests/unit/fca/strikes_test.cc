@@ -1,6 +1,7 @@
 // The verdict on a strike, its steps and its explanation, on watches that are written by hand.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -227,6 +228,20 @@ TEST_F(Strikes, TheFailingStepIsNeitherAFollowersRefusalNorALoggersRateLimit) {
                     [](const std::string& file, int) { return file == "Reply" ? "!LOG_IS_DROPPED(&limit)" : "busy"; });
   ASSERT_NE(diagnosis.FailingStep(), nullptr);
   EXPECT_EQ(diagnosis.FailingStep()->node, "leader");
+  EXPECT_EQ(diagnosis.FailingStep()->stack.front().function, "HandleJoin");
+}
+
+TEST_F(Strikes, ADepartureThatTheFirstRoundsLackIsNotTheFailingStep) {
+  Watch failed = Refused();
+  failed.Takes(kLeader, At(kWelcome, 0, false)).Keeps({StepKind::kLog, "leader", "", "refused"});
+  std::ranges::fill_n((*failed).counts.back().windows.begin(), 2, model::Hits{});
+  model::Catalogue catalogue;
+  catalogue.functions[{kJoin}] = {.id = {kJoin}, .name = "HandleJoin", .file = "a.c", .line = 1, .branches = {}};
+  Watch control = Joined();
+  const StrikeVerdict verdict = Judge(failed);
+  const model::Diagnosis diagnosis =
+      ExplainStrike({*failed, *control, verdict, healthy_}, catalogue, [](const std::string&, int) { return "busy"; });
+  ASSERT_NE(diagnosis.FailingStep(), nullptr);
   EXPECT_EQ(diagnosis.FailingStep()->stack.front().function, "HandleJoin");
 }
 
