@@ -21,6 +21,7 @@ static inline struct sockaddr_un AddressOf(const char* path) {
 static inline int Listen(const char* path) {
   const struct sockaddr_un address = AddressOf(path);
   const int listener = socket(AF_UNIX, SOCK_STREAM, 0);
+  if (listener < 0) return -1;
   unlink(path);
   return bind(listener, (const struct sockaddr*)&address, sizeof address) == 0 && listen(listener, 1) == 0 ? listener
                                                                                                            : -1;
@@ -29,6 +30,7 @@ static inline int Listen(const char* path) {
 static inline int Connect(const char* path) {
   const struct sockaddr_un address = AddressOf(path);
   const int peer = socket(AF_UNIX, SOCK_STREAM, 0);
+  if (peer < 0) return -1;
   if (connect(peer, (const struct sockaddr*)&address, sizeof address) == 0) return peer;
   close(peer);
   return -1;
