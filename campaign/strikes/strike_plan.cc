@@ -58,7 +58,6 @@ void StrikePlan::AddStep(const StrikeMeans& means, const fca::RareStep& step, do
     last.hit = step.hits;
     add_at(last, kLastHit);
   }
-  choices_ += planned.choices.size();
   if (!planned.choices.empty()) steps_.push_back(std::move(planned));
 }
 
@@ -100,7 +99,6 @@ void StrikePlan::NoteRun(const model::Strike& strike, const model::HeldWatch& wa
   model::StrikeEvent event = strike.events.back();
   if (event.kind == EventKind::kReset && event.link < watch.links) {
     ++event.link;
-    ++choices_;
     step.choices.push_back({event, std::pow(kOlderLink, event.link - 1)});
   }
 }
@@ -127,6 +125,12 @@ std::optional<model::Strike> StrikePlan::Next() {
   places_[best->second] = best->first;
   NoteMade(best->second);
   return std::move(best->second);
+}
+
+size_t StrikePlan::Choices() const {
+  size_t choices = 0;
+  for (const PlannedStep& step : steps_) choices += step.choices.size();
+  return choices;
 }
 
 size_t StrikePlan::Left() const {

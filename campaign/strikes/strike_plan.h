@@ -45,7 +45,7 @@ class StrikePlan {
   // It counts as made. Absent: each strike was made, or would repeat a known state.
   std::optional<model::Strike> Next();
   size_t Left() const;
-  size_t Choices() const { return choices_; }  // That were ever added.
+  size_t Choices() const;  // That were ever added.
   // The machine cannot make this kind of event. False: that was known.
   bool Forbid(model::EventKind kind) { return forbidden_.insert(kind).second; }
 
@@ -78,7 +78,6 @@ class StrikePlan {
   std::vector<PlannedStep> steps_;
   std::map<model::Strike, size_t> places_;          // Of the step of each strike that was handed out.
   std::map<model::BranchOutcome, int> strikes_at_;  // By the beginning of the step, in all tests.
-  size_t choices_ = 0;
   std::set<model::EventKind> forbidden_;
   std::set<model::Strike> made_;
   std::map<Likeness, int> alike_;
