@@ -73,6 +73,7 @@ export function labelOf({ kind, text, age_s: age, sent, received }: Step): Phras
   const after = age >= 0.001 ? ` after ${span(1000 * age)}` : '', amount = (size: number) => (size > 0 ? ` ${bytes(size)}` : '');
   switch (kind) {
     case 'log':
+    case 'branch':
     case 'error': return [{ code: text }];
     case 'connect': return ['connects'];
     case 'accept': return [`accepts${after}`];
