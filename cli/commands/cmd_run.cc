@@ -154,7 +154,14 @@ class RunCommand final : public Command {
                      TerminalWidth()));
     Print(globals.json() ? ToJson(report, *analysis) : ToText(report, *analysis));
     if (report.failed) return Report({report.failed->code, "no soak trials: " + report.failed->message});
-    return report.interrupted ? InterruptedExit() : kPass;
+    if (report.interrupted) return InterruptedExit();
+    return HasTriedNothing(report) ? kInconclusive : kPass;
+  }
+
+  // No test could be struck, and nothing else was tried.
+  static bool HasTriedNothing(const campaign::CampaignReport& report) {
+    return report.strikes && report.strikes->complete && report.strikes->tests == 0 && !report.soaks &&
+           report.tests.outlook.possible == 0;
   }
 
   std::string ToText(const campaign::CampaignReport& report, const campaign::Analysis& analysis) const {
@@ -175,6 +182,7 @@ class RunCommand final : public Command {
             : fmt::format("{} finding{}{}, {} set apart; see csnake cycles", reported, reported == 1 ? "" : "s",
                           conditional > 0 ? fmt::format(" ({} conditional)", conditional) : "", clusters - reported);
     if (report.interrupted) return text + "interrupted: " + found + "; csnake run goes on where it was\n";
+    if (HasTriedNothing(report)) return text + "inconclusive: no test could be struck\n";
     if (const size_t crashes = analysis.findings.damage.size(); crashes > 0 && !report.soaks)
       text += model::Counted(crashes, "permanent failure") + "; see csnake cycles\n";
     if (IsComplete(report)) return text + "done: " + found + "\n";

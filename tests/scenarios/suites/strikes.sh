@@ -81,7 +81,7 @@ END
   expect 0 "done: no cycle found" strike
 
   printf '#!/bin/sh\nexit 1\n' >test_join.sh
-  expect 0 "no strikes: join: it fails or skips itself without any event" strike
+  expect 3 "no strikes: join: it fails or skips itself without any event" strike
 }
 
 # Both servers are threads of the test's own process, whose body stands in the main thread.
@@ -175,7 +175,7 @@ END
 
   sed -i 's/SendMessage/Put/g' cluster.c
   csnake-cc -O2 cluster.c -o cluster
-  expect 0 "no strikes: cluster: it has no connection, timer or sending call to disturb" strike
+  expect 3 "no strikes: cluster: it has no connection, timer or sending call to disturb" strike
 }
 
 "$1"
