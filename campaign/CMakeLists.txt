@@ -10,7 +10,7 @@ target_sources(csnake_campaign PRIVATE tests/doses.cc tests/explorer.cc tests/gr
 set(strikes strikes/conditions.cc strikes/strike_campaign.cc strikes/strike_findings.cc strikes/strike_ledger.cc strikes/strike_plan.cc strikes/struck_test.cc)
 target_sources(csnake_campaign PRIVATE ${strikes})
 csnake_batch(csnake_campaign 4 ${strikes})
-csnake_library(gating SOURCES gating/assess.cc gating/decisions.cc gating/guards.cc gating/known.cc gating/one_guard.cc gating/project.cc gating/retry.cc gating/run_gate.cc
+csnake_library(gating SOURCES gating/assess.cc gating/decisions.cc gating/guards.cc gating/known.cc gating/one_guard.cc gating/previous.cc gating/project.cc gating/retry.cc gating/run_gate.cc
                PUBLIC csnake::campaign csnake::gate csnake::slurm PRIVATE csnake::input fmt::fmt PRECOMPILED unoptimised)
 csnake_batch(csnake_gating 2)
 add_subdirectory(impact)

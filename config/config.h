@@ -71,6 +71,7 @@ struct SoakEvent {
   bool by_default = false;  // It is automatic, and no `auto_events` names its kind.
   std::string stress = {};  // Of `slow`: its name in model/disturb/, and the cost of an iteration.
   int64_t cost_ns = 0;
+  int64_t jump_ns = 0;  // Of `clock_jump`; 0: the usual one.
 
   // With `then` or `repeat`: the faults of one round (schedule.h). `length_ns` then spans all rounds, and the other fields
   // above are those of the first fault.
@@ -157,6 +158,15 @@ struct Timeouts {
   bool operator==(const Timeouts&) const = default;
 };
 
+// One entry of a soak's `limits`: automatic events after which the system is documented to need an operator.
+struct DeclaredLimit {
+  std::string name;  // Of one event, or of a kind.
+  std::string reason;
+  std::string kind = {};
+
+  bool operator==(const DeclaredLimit&) const = default;
+};
+
 // One entry of `soaks`: a command that keeps the system under steady load until it is ended.
 struct Soak {
   std::string name;
@@ -192,6 +202,8 @@ struct Soak {
   Scrape health_scrape = {};                   // In place of the other sources of health.
   // Each repeats an event that restarts a server, while that server recovers. No file asks for them.
   std::vector<SoakEvent> double_events = {};
+  std::vector<DeclaredLimit> limits = {};
+  std::vector<Server> other_build = {};  // `servers` as the previous one of `builds` has them; empty without that key.
 
   bool AsksForHealth() const { return !health_run.empty() || !health_scrape.urls.empty(); }  // The load prints none.
   bool ReportsHealth() const {

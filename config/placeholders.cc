@@ -52,6 +52,15 @@ std::vector<std::string> NamesIn(std::string_view text, std::string_view kind) {
   return names;
 }
 
+std::string FillOnly(std::string_view text, std::string_view wanted, std::string_view value) {
+  std::string filled;
+  const auto on_name = [&](std::string_view name) {
+    filled += name == wanted ? std::string(value) : "{" + std::string(name) + "}";
+  };
+  Split(text, on_name, [&](std::string_view between) { filled += between; });
+  return filled;
+}
+
 std::string Fill(std::string_view text, const std::map<std::string, std::string>& values) {
   std::string filled;
   const auto on_name = [&](std::string_view name) {

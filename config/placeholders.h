@@ -23,5 +23,7 @@ std::vector<std::string> NamesIn(std::string_view text, std::string_view kind);
 
 // Replaces those that have a value. What a value says is not looked at again.
 std::string Fill(std::string_view text, const std::map<std::string, std::string>& values);
+// Fills one placeholder, and leaves all others for a later Fill().
+std::string FillOnly(std::string_view text, std::string_view wanted, std::string_view value);
 
 }  // namespace csnake::config

@@ -36,11 +36,14 @@ std::string FormatSpan(int64_t duration_ns) {
 
 std::string FormatCost(double cost_ns) { return Scaled(cost_ns, {"ns", "µs", "ms", "s"}, Figure); }
 
+std::string FormatBytes(double bytes) { return Scaled(bytes, {"B", "kB", "MB", "GB"}, Figure); }
+
 std::string BytesASecond(double bytes) { return Scaled(bytes, {"B/s", "kB/s", "MB/s", "GB/s"}, FormatRate); }
 
 std::string FormatBandwidth(double cost_ns) { return BytesASecond(1e9 * kActivityBytes / cost_ns); }
 
 std::string FormatStress(const disturb::Stress& stress, double cost_ns) {
+  if (stress.unit == disturb::Stress::Unit::kSize) return FormatBytes(1e9 * kActivityBytes / cost_ns);
   if (stress.unit == disturb::Stress::Unit::kFactor) return std::format("{:.3g} times", 1 + cost_ns / kProcessorTickNs);
   return stress.unit == disturb::Stress::Unit::kSpeed ? FormatBandwidth(cost_ns) : FormatCost(cost_ns);
 }

@@ -17,8 +17,9 @@ std::string Figure(double value);                          // The same without a
 std::string FormatShare(double share);                     // "17 %" of 0.17.
 std::string FormatSpan(int64_t duration_ns);               // "45 ms", "2.5 s", "2 min".
 std::string FormatCost(double cost_ns);                    // "400 ns", "4 µs", "1.6 ms".
-std::string BytesASecond(double bytes);                    // "4.1 MB/s".
-std::string FormatBandwidth(double cost_ns);               // The same, of the time that kActivityBytes take.
+std::string FormatBytes(double bytes);
+std::string BytesASecond(double bytes);       // "4.1 MB/s".
+std::string FormatBandwidth(double cost_ns);  // The same, of the time that kActivityBytes take.
 
 // The level of a stress: "4.1 MB/s", "20 ms", "5 times"; and by itself: "4.1 MB/s", "20 ms more", "5 times slower".
 std::string FormatStress(const disturb::Stress& stress, double cost_ns);

@@ -16,9 +16,9 @@ target_sources(csnake_runner PRIVATE intercept/keeper/core.cc intercept/keeper/p
                                      intercept/keeper/paused_listeners.cc intercept/keeper/mapped_code.cc intercept/keeper/own_clocks.cc intercept/keeper/simulated_clock.cc)
 
 target_sources(csnake_runner PRIVATE system/added_loads.cc system/questions.cc system/strike.cc system/verify.cc)
-target_sources(csnake_runner PRIVATE system/server_folder.cc process/shared_memory.cc system/soak_activity.cc system/soak_signals.cc)
+target_sources(csnake_runner PRIVATE system/memory_limit.cc system/relaying.cc system/server_folder.cc system/wall_clocks.cc process/shared_memory.cc system/soak_activity.cc system/soak_signals.cc)
 target_sources(csnake_runner PRIVATE health/durations.cc system/folder_watch.cc system/kept_logs.cc health/signal_reader.cc health/metric_reader.cc)
-target_sources(csnake_runner PRIVATE intercept/keeper/raw_waits.cc process/output.cc process/suspensions.cc system/log_tally.cc system/open_files.cc)
+target_sources(csnake_runner PRIVATE intercept/keeper/go_threads.cc intercept/keeper/raw_waits.cc process/output.cc process/suspensions.cc system/log_tally.cc system/open_files.cc)
 set(strikes tests/strikes/branch_counts.cc tests/strikes/strike_run.cc tests/strikes/test_servers.cc)
 target_sources(csnake_runner PRIVATE ${strikes})
 set(examine examine/connections.cc examine/follower.cc examine/go_names.cc examine/log_join.cc examine/sampler.cc examine/sockets.cc
@@ -30,8 +30,9 @@ set_source_files_properties(examine/symbols.cc PROPERTIES COMPILE_DEFINITIONS HA
 target_link_libraries(csnake_runner PRIVATE PkgConfig::LIBDW ${LIBIBERTY})
 # Started for each run, so it has nothing to load.
 add_executable(csnake-supervisor process/descendants.cc process/followers.cc process/namespaces.cc process/supervisor.cc process/system_time.cc
-                                 intercept/relay/join.cc intercept/relay/line.cc ../store/programs/elf_file.cc)
+                                 intercept/relay/join.cc intercept/relay/line.cc intercept/go/program.c ../store/programs/elf_file.cc)
 target_link_libraries(csnake-supervisor PRIVATE csnake_options ${LIBELF_STATIC_LDFLAGS})
+target_compile_definitions(csnake-supervisor PRIVATE _GNU_SOURCE)
 target_include_directories(csnake-supervisor PRIVATE ${PROJECT_SOURCE_DIR})
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   target_link_options(csnake-supervisor PRIVATE -static)
@@ -47,11 +48,13 @@ target_link_libraries(csnake-scrape PRIVATE csnake_options Boost::headers Thread
 target_include_directories(csnake-scrape PRIVATE ${PROJECT_SOURCE_DIR})
 install(TARGETS csnake-scrape RUNTIME)
 
-add_dependencies(csnake_runner csnake-relay csnake-scrape csnake-supervisor csnake_activity csnake_simulated csnake_trace)
+add_dependencies(csnake_runner csnake-relay csnake-scrape csnake-supervisor csnake_activity csnake_simulated csnake_skew csnake_trace)
 csnake_batch(csnake_runner 8 tests/adapters/catch2.cc intercept/keeper/simulated_clock.cc tests/held/held_run.cc health/health_readers.cc health/numbers.cc system/questions.cc system/soak.cc system/verify.cc ${examine} ${strikes})
 
 include(intercept/preloaded.cmake)
 add_subdirectory(intercept/activity)
 add_subdirectory(intercept/clocks)
 add_subdirectory(intercept/relay)
+add_subdirectory(intercept/skew)
 add_subdirectory(intercept/trace)
+add_subdirectory(intercept/go)

@@ -121,7 +121,8 @@ void AddResults(const config::Soak& soak, const Table& table, model::Survival& s
     for (model::EventResult& result : ResultsOf(table, {.event = event.name})) {
       result.fault = has_kind ? std::string(config::KindOf(event).noun) : event.name;
       result.victim = victim;
-      result.no_failover = result.no_failover && !victim.empty() && victim != config::kLoad;
+      result.no_failover =
+          result.no_failover && !victim.empty() && victim != config::kLoad && !config::StopsAllServers(soak, event);
       result.kind = event.kind;
       result.strikes_by_name = server != soak.servers.end();
       result.has_equals = result.strikes_by_name && !server->group.empty();
@@ -169,6 +170,7 @@ std::vector<model::Survival> SurvivalOf(std::span<const config::Soak> soaks, std
       if (!config::IsSearched(soak, {.event = event.name}) || !table.Row({}, {.event = event.name}).empty())
         one.by_event.push_back(OfEvent(soak, table, event));
     AddResults(soak, table, one);
+    for (const config::DeclaredLimit& limit : soak.limits) one.limits.emplace_back(limit.name, limit.reason);
     const Capacity capacity = CapacityOf(table);
     one.capacity = capacity.rate;
     one.bound = capacity.bound;

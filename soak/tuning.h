@@ -83,8 +83,10 @@ inline constexpr double kOutlasts = 1.3;  // At least, so that a backlog is behi
 inline constexpr int64_t kPatientNs = 16 * kSecond;
 inline constexpr int64_t kSimulatedPatientNs = 160 * kSecond;  // It outlasts a time-out of two minutes.
 inline constexpr int64_t kLongestStallNs = 600 * kSecond;
-// While something grows, an absence is lengthened up to this, in simulated time.
-inline constexpr int64_t kLongestAbsenceNs = 1800 * kSecond;
+// In simulated time an absence is lengthened up to this while something grows, or where that takes only so much real time.
+inline constexpr int64_t kLongestAbsenceNs = 3600 * kSecond;
+inline constexpr int64_t kCheapAbsenceNs = 180 * kSecond;
+inline constexpr int64_t kQuickTrialNs = 30 * kSecond;  // Of real time.
 // Nothing tells the time-outs of a server without hooks. Pauses and recoveries of these lengths outlast the usual ones.
 inline constexpr std::array<int64_t, 2> kBlindNs = {16 * kSecond, 96 * kSecond};
 inline constexpr double kSameRole = 0.75;  // Two threads have one role when they share this part of their loops.

@@ -18,7 +18,9 @@ using model::Untried;
 constexpr const char* kNotYet = "the search has not got that far; `csnake soak` goes on";
 constexpr const char* kNoFailover = "the soak has shown no failover, so a kill would only keep it down";
 
-std::string NameOf(const Stress& stress) { return "slow " + std::string(stress.words.plural); }
+std::string NameOf(const Stress& stress) {
+  return (stress.unit == Stress::Unit::kSize ? "" : "slow ") + std::string(stress.words.plural);
+}
 bool May(const config::Soak& soak, std::string_view condition) {
   return std::ranges::count(soak.conditions, condition) > 0;
 }
@@ -52,6 +54,7 @@ std::string WhyNoEvent(const config::Soak& soak, const Seen& seen, const config:
   };
   const bool is_required = std::ranges::any_of(soak.events, strikes);
   if (!is_required && std::ranges::none_of(soak.searched_events, strikes)) {
+    if (std::ranges::contains(soak.limits, kind.name, &config::DeclaredLimit::kind)) return "";
     const std::string why = config::WhyNotAutomatic(soak, server, kind);
     return why.empty() ? "`auto_events` has no such event" : soak.servers.size() > 1 ? why : "";
   }
@@ -61,6 +64,9 @@ std::string WhyNoEvent(const config::Soak& soak, const Seen& seen, const config:
 
 std::vector<Untried> LeftOutOf(const config::Soak& soak, const Seen& seen) {
   std::vector<Untried> all;
+  all.reserve(soak.limits.size());
+  for (const config::DeclaredLimit& limit : soak.limits)
+    all.push_back({{limit.name}, {}, "a declared limit: " + limit.reason});
   for (const disturb::Trigger* kind : disturb::Triggers())
     for (const config::Server& server : soak.servers)
       if (kind->automatic != disturb::Automatic::kNever)

@@ -70,6 +70,7 @@ Result<Assessment> Assess(const config::Config& config, const gate::Known& known
   gate::AddUncheckedGuards(committed->guards, scenarios.impossible, assessment.judgement);
   assessment.guards = gate::DueGuards(*committed, *catalogue, unmade, known, rules, assessment.judgement);
   CheckBounds(config, assessment.now.analysis.soak_trials, rules, assessment.judgement);
+  AdviseLimits(config, assessment.judgement);
   gate::CheckTimes(known.baseline, assessment.now.cells, assessment.now.tried.code, rules, assessment.judgement);
   const gate::Means means{.has_soaks = !config.soaks.empty(),
                           .has_bounds_or_guards = HasBounds(config) || !committed->guards.empty(),

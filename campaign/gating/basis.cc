@@ -1,5 +1,7 @@
 #include "campaign/gating/basis.h"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <functional>
 #include <iterator>
@@ -166,14 +168,18 @@ void AddRequired(soak::Demands demands, std::span<const model::Scenario> scenari
   for (const model::Scenario& one : scenarios) demands.scenarios.push_back(one.plan);
   const std::vector<soak::Required> required = soak::RequiredOf(demands, soak::Table(soak.setup, trials));
   set.trials = required.size();
+  std::vector<std::string> unmade_kinds;
   for (const soak::Required& one : required) {
     if (one.state == soak::Required::State::kOpen) ++set.open;
     const std::string event = "event " + one.plan.trigger.event;
     if (one.state == soak::Required::State::kOpen && one.trial != nullptr) {
       set.why = (one.plan.trigger.fault ? "" : event + " was not made: ") + one.trial->note;
       const auto entry = std::ranges::find(demands.events, one.plan.trigger.event, &config::SoakEvent::name);
-      if (entry != demands.events.end() && entry->by_default)
-        set.why += "; to do without it, give the soak `auto_events` without " + entry->kind;
+      if (entry != demands.events.end() && entry->by_default && !std::ranges::contains(unmade_kinds, entry->kind))
+        unmade_kinds.push_back(entry->kind);
+      if (!unmade_kinds.empty())
+        set.why +=
+            fmt::format("; to do without it, give the soak `auto_events` without {}", fmt::join(unmade_kinds, ", "));
     }
     if (one.state == soak::Required::State::kImpossible && !one.is_scenario) {
       if (std::ranges::count(scenarios, one.plan, &model::Scenario::plan) == 0) --set.trials;

@@ -40,7 +40,9 @@ std::vector<gate::Bound> BoundsOf(const config::Soak& soak, const model::SoakSet
       bounds.push_back({setup, event.name, kind, own_ns > 0 ? own_ns : soaks_ns});
     };
     // The soak's bound is that of one fault, and a trial adds up the downtime of all faults of its event.
-    const int64_t faults = event.repeat * std::ssize(config::FaultsOf(event));
+    int64_t faults = event.repeat * std::ssize(config::FaultsOf(event));
+    // It does not promise a service while an automatic event has stopped all servers.
+    if (event.automatic) faults *= config::StopsAllServers(soak, event) ? 0 : std::ssize(config::TurnsOf(soak, event));
     add(gate::Bound::Kind::kUnavailable, event.recovery.unavailable_ns, faults * soak.recovery.unavailable_ns);
     if (config::MeasuresBack(soak, event)) add(gate::Bound::Kind::kBack, event.recovery.back_ns, soak.recovery.back_ns);
   }
@@ -69,6 +71,22 @@ void CheckBounds(const config::Config& config, std::span<const model::Trial> tri
                        judgement);
     }
   }
+}
+
+void AdviseLimits(const config::Config& config, gate::Judgement& judgement) {
+  std::set<std::string> notes;
+  for (const gate::Finding& finding : judgement.findings) {
+    if (!finding.fatal || !finding.story.margin) continue;
+    const auto soak = std::ranges::find(config.soaks, finding.story.margin->soak.name, &config::Soak::name);
+    const config::SoakEvent* event =
+        soak == config.soaks.end() ? nullptr : config::FindEvent(*soak, finding.story.margin->trigger.event);
+    if (event != nullptr && event->automatic && config::KindOf(*event).is_rare)
+      notes.insert(
+          fmt::format("if the system is documented to need an operator after this fault, add to the soak {}: limits: "
+                      "{{{}: \"WHY\"}}",
+                      soak->name, event->name));
+  }
+  judgement.notes.append_range(notes);
 }
 
 gate::Overruns OverrunsOf(const config::Config& config, std::span<const model::Trial> trials) {

@@ -17,6 +17,9 @@ std::vector<gate::SoakOutline> OutlinesOf(const config::Config& config);
 // With the guards of csnake-guards/. Errors: kInvalidArgument  a guard cannot be read; the message has the place.
 model::Result<gate::Committed> ReadCommitted(const config::Config& config, const gate::Baseline& baseline);
 
+// Tells how to declare a limit, for each rare fault after which the build fails.
+void AdviseLimits(const config::Config& config, gate::Judgement& judgement);
+
 soak::FindScenarios ScenarioFinder(gate::Committed committed);
 
 // For commands that give no verdict: a file that cannot be read costs a warning.

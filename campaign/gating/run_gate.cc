@@ -1,10 +1,12 @@
 #include "campaign/gating/run_gate.h"
 
 #include <algorithm>
+#include <chrono>
 #include <string>
 #include <utility>
 
 #include "campaign/gating/guards.h"
+#include "campaign/gating/previous.h"
 #include "campaign/gating/project.h"
 #include "campaign/phases.h"
 
@@ -67,6 +69,19 @@ Result<CampaignReport> TryCampaign(const Workplace& place, const gate::Known& kn
   return report;
 }
 
+// Returns the options for the rest of the gate.
+Result<GateOptions> BeginWithPreviousBuild(const Workplace& place, GateOptions options) {
+  if (!options.Tries()) return options;
+  if (!options.measures_previous) return ForgetPreviousBuild(place.config).transform([&] { return options; });
+  const int64_t budget_ns = options.budget.value_or(config::Budget()).time_ns;
+  const auto begin = std::chrono::steady_clock::now();
+  if (auto good = MeasurePreviousBuild(place, budget_ns / 2, options.shard); !good)
+    return std::unexpected(good.error());
+  const int64_t spent_ns = std::chrono::nanoseconds(std::chrono::steady_clock::now() - begin).count();
+  if (budget_ns > 0) options.budget->time_ns -= std::min(spent_ns, budget_ns / 2);
+  return options;
+}
+
 }  // namespace
 
 Result<std::unique_ptr<Campaign>> OpenForGate(const config::Config& config, const GateOptions& options, Log log) {
@@ -82,7 +97,13 @@ Result<std::unique_ptr<Campaign>> OpenForGate(const config::Config& config, cons
   return fresh;
 }
 
-Result<Assessment> RunGate(const Workplace& place, const gate::Known& known, const GateOptions& options) {
+Result<Assessment> RunGate(const Workplace& place, const gate::Known& committed, const GateOptions& asked) {
+  const auto rest = BeginWithPreviousBuild(place, asked);
+  if (!rest) return std::unexpected(rest.error());
+  const auto compared = WithPreviousTimes(place.config, place.wording, committed);
+  if (!compared) return std::unexpected(compared.error());
+  const gate::Known& known = *compared;
+  const GateOptions& options = *rest;
   const auto tried = TryCampaign(place, known, options);
   if (!tried) return std::unexpected(tried.error());
   if (place.cluster != nullptr) place.cluster->LimitWaits();
@@ -103,7 +124,9 @@ Result<Assessment> RunGate(const Workplace& place, const gate::Known& known, con
 }
 
 Result<Assessment> RecallGate(const config::Config& config, const gate::Wording& wording, Log log) {
-  const auto known = ReadKnown(config, log);
+  const auto known = ReadKnown(config, log).and_then([&](gate::Known committed) {
+    return WithPreviousTimes(config, wording, std::move(committed));
+  });
   if (!known) return std::unexpected(known.error());
   const auto campaign = Campaign::Open(config.root, store::OpenMode::kRead);
   if (!campaign) return std::unexpected(campaign.error());

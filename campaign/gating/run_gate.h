@@ -1,6 +1,6 @@
 // campaign/gating/run_gate.h — the gate from its first trial to its verdict.
 //
-//   RunCampaign() => Assess() => RepeatSlowCells() => RetryFatal() => RunGuards()
+//   MeasurePreviousBuild() => RunCampaign() => Assess() => RepeatSlowCells() => RetryFatal() => RunGuards()
 #pragma once
 
 #include <memory>
@@ -15,6 +15,7 @@ struct GateOptions {
   std::optional<config::Budget> budget = {};
   std::string since = {};  // As in CampaignOptions.
   model::Shard shard = {};
+  bool measures_previous = false;  // It takes up to half of the budget (previous.h).
 
   bool Tries() const { return budget || !since.empty(); }  // Otherwise the stored campaign is judged as it is.
 };
@@ -26,7 +27,7 @@ model::Result<std::unique_ptr<store::Campaign>> OpenForGate(const config::Config
                                                             Log log);
 
 // Errors: kInterrupted; kMismatch  the campaign is of another build; those of RunCampaign() and Assess().
-model::Result<Assessment> RunGate(const Workplace& place, const gate::Known& known, const GateOptions& options);
+model::Result<Assessment> RunGate(const Workplace& place, const gate::Known& committed, const GateOptions& asked);
 
 // Runs nothing: the stored campaign, with what the last gate made happen again. Errors: those of the files and Assess().
 model::Result<Assessment> RecallGate(const config::Config& config, const gate::Wording& wording, Log log);

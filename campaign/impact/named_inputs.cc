@@ -12,6 +12,7 @@
 #include "config/placeholders.h"
 #include "config/soaks/soak_texts.h"
 #include "config/soaks/timeouts.h"
+#include "config/soaks/victims.h"
 #include "runner/programs.h"
 #include "runner/tests/revision.h"
 #include "store/programs/loader_search.h"
@@ -65,6 +66,7 @@ uint64_t HashOf(const std::vector<config::SoakEvent>& events, uint64_t hash) {
     const Words words{event.name, of(event, "pause"), of(event, "kill"), of(event, "restart"), event.match};
     hash = HashOf(event.faults, HashOf(event.run, HashOf(words, hash)));
     if (event.cost_ns > 0) hash = HashOf(Words{event.stress, std::to_string(event.cost_ns)}, hash);
+    if (event.jump_ns != 0) hash = HashOf(Words{"by", std::to_string(event.jump_ns)}, hash);
     if (event.every_ns > 0) hash = HashOf(Words{std::to_string(event.repeat), std::to_string(event.every_ns)}, hash);
     if (event.begin_ns > 0 || event.strikes_recovery)
       hash = HashOf(Words{std::to_string(event.begin_ns), event.strikes_recovery ? "recovering" : "during"}, hash);
@@ -87,15 +89,16 @@ uint64_t HashOf(const config::Scrape& scrape, uint64_t hash) {
 uint64_t HashOf(const config::Soak& soak) {
   uint64_t hash = HashOf(Words{soak.dir, soak.health, std::to_string(soak.warmup_ns)}, model::kHashSeed);
   hash = HashOf(soak.env, HashOf(soak.health_run, HashOf(soak.run, hash)));
-  // The hashes of stored campaigns lack the crashes and partitions that a soak gets by default.
+  // The hashes of stored campaigns lack the crashes, partitions and rare faults that a soak gets by default.
   std::vector<config::SoakEvent> events = soak.events;
   std::erase_if(events, [](const config::SoakEvent& event) {
-    return event.by_default && (event.kind == "crash" || event.kind == "isolate");
+    return event.by_default && (event.kind == "crash" || event.kind == "isolate" || config::KindOf(event).is_rare);
   });
   hash = HashOf(events, hash);
   for (const auto& [role, command] : soak.roles) hash = HashOf(command, HashOf(Words{"role", role}, hash));
   if (!soak.verify.empty()) hash = HashOf(soak.verify, model::Hash("verify", hash));
   for (const config::Server& server : soak.servers) hash = HashOf(server, hash);
+  for (const config::Server& server : soak.other_build) hash = HashOf(server, model::Hash("previous", hash));
   for (const Words& command : soak.setup) hash = HashOf(command, model::Hash("setup", hash));
   if (!soak.health_tool.empty() || !soak.health_counter.empty())
     hash = HashOf(Words{soak.health_tool, soak.health_counter}, hash);

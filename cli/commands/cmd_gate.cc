@@ -67,6 +67,8 @@ class GateCommand final : public Command {
                    "Make only the required soak trials, and the experiments that the changes since this git revision "
                    "affect; auto: since the branch began")
         ->type_name("REF");
+    app.add_flag("--against-previous", against_previous_,
+                 "First measure the recovery times of the previous build (a soak's `builds`), and compare with those");
     app.add_option("--jobs", jobs_, "Tests that run at once, and the most soak systems: a number or auto");
     AddClock(app, clock_);
     AddShard(app, shard_);
@@ -118,12 +120,15 @@ class GateCommand final : public Command {
     const campaign::GateOptions options{
         .budget = budget_.empty() ? config.profile.budget : config::ParseBudget(budget_),
         .since = since_.empty() ? config.profile.changed_since : since_,
-        .shard = *shard};
+        .shard = *shard,
+        .measures_previous = against_previous_};
     if (!budget_.empty() && !options.budget)
       return Fail(Code::kInvalidArgument, "cannot read --budget " + budget_ + ": write 15m, 500runs or 500runs/15m");
     if (!options.Tries() && !shard_.empty())
       return Fail(Code::kInvalidArgument,
                   "--shard says what to try, and nothing is tried without --budget or --changed-since");
+    if (!options.Tries() && against_previous_)
+      return Fail(Code::kInvalidArgument, "--against-previous makes trials, so it needs --budget or --changed-since");
     return options;
   }
 
@@ -185,7 +190,7 @@ class GateCommand final : public Command {
 
   void Answer(const std::string& text) const { TakesStdout(wanted_) ? PrintToLog(text) : Print(text); }
 
-  bool json_ = false;
+  bool json_ = false, against_previous_ = false;
   ExecutorFlags executor_;
   std::vector<WantedReport> wanted_;
   std::string baseline_, budget_, since_, shard_, jobs_, clock_, annotate_ = "auto";

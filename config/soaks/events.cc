@@ -7,6 +7,8 @@
 #include "config/nearest.h"
 #include "config/placeholders.h"
 #include "config/soaks/recovery.h"
+#include "config/soaks/schedule.h"
+#include "config/soaks/soak_texts.h"
 #include "config/soaks/victims.h"
 #include "model/disturb/stress.h"
 
@@ -29,7 +31,7 @@ std::string KindsThat(const auto& test) {
 
 // The keys of any fault, after `keys`.
 std::vector<std::string_view> WithFaultKeys(std::vector<std::string_view> keys) {
-  keys.insert(keys.end(), {"match", "to", "length", "then"});
+  keys.insert(keys.end(), {"match", "to", "length", "by", "then"});
   for (const Trigger* kind : disturb::Triggers()) keys.emplace_back(kind->name);
   for (const disturb::Stress* stress : disturb::AllStresses()) keys.push_back(model::ToName(stress->activity));
   return keys;
@@ -37,6 +39,19 @@ std::vector<std::string_view> WithFaultKeys(std::vector<std::string_view> keys) 
 
 Entry EventEntry(const Config& config, const input::Node& node) {
   return {config, node, "events", WithFaultKeys({"name", "recovery", "repeat", "every"})};
+}
+
+int64_t ReadJump(Entry& entry, const Trigger& kind) {
+  constexpr int64_t kMostNs = int64_t{3650} * 86'400 * 1'000'000'000;
+  if (!entry.Has("by")) return 0;
+  if (!kind.moves_clock) entry.Complain("by", "only clock_jump takes it");
+  std::string text;
+  entry.Text("by", text);
+  const bool is_back = text.starts_with('-');
+  const int64_t jump_ns = ParseDuration(text.substr(is_back || text.starts_with('+') ? 1 : 0)).value_or(0);
+  if (jump_ns <= 0 || jump_ns > kMostNs)
+    entry.Complain("by", "expected a duration of up to 3650d, such as 10m or -30s, not " + Quoted(text));
+  return is_back ? -jump_ns : jump_ns;
 }
 
 void ReadFault(Entry& entry, SoakEvent& event) {
@@ -56,6 +71,7 @@ void ReadFault(Entry& entry, SoakEvent& event) {
   if (entry.Has("length") && !kind.HasLength())
     entry.Complain("length", "only " + KindsThat([](const Trigger& any) { return any.HasLength(); }) + " have one");
   event.length_ns = ReadEventTime(entry, "length", kShortestFaultNs);
+  event.jump_ns = ReadJump(entry, kind);
   ReadStress(entry, event);
   const auto that_take = [](Takes takes) { return KindsThat([&](const Trigger& any) { return any.takes == takes; }); };
   if (!event.match.empty() && kind.takes != Takes::kServersOrProgram)
@@ -175,6 +191,19 @@ void ReadRoles(Entry& entry, Soak& soak) {
     if (!entry.End()) return;
     entry.Texts("roles: " + name, node, soak.roles[name]);
   }
+}
+
+// Of several victims, one that has what the kind needs will do.
+void CheckNeeds(Entry& entry, const Soak& soak) {
+  for (size_t i = 0; i < soak.events.size() && entry.End(); ++i)
+    for (const SoakEvent& fault : FaultsOf(soak.events[i])) {
+      const Trigger& kind = KindOf(fault);
+      const auto victims = RolesIn(soak, fault).empty() ? NodesOf(soak, fault.victims) : NodesOf(soak, {});
+      const auto lack = [&](const std::string& name) { return WhatIsLacking(soak, *FindServer(soak, name), kind); };
+      if (kind.needs != disturb::Needs::kNothing && std::ranges::none_of(victims, &std::string::empty, lack))
+        entry.Complain(entry.At("events").Items()[i],
+                       "events: " + fault.kind + " cannot strike " + victims.front() + ": " + lack(victims.front()));
+    }
 }
 
 void ReadEvents(const Config& config, Entry& entry, Soak& soak) {

@@ -14,6 +14,7 @@ namespace csnake::config {
 // Its servers are read already.
 void ReadRoles(Entry& entry, Soak& soak);
 void ReadEvents(const Config& config, Entry& entry, Soak& soak);
+void CheckNeeds(Entry& entry, const Soak& soak);  // Of its own events, once all its texts and builds are read.
 
 inline constexpr int64_t kShortestFaultNs = 100'000'000, kLongestEventNs = 3'600'000'000'000;
 int ReadWholeNumber(Entry& entry, const char* key, int least, int most);
@@ -33,6 +34,8 @@ struct AutomaticKinds {
 };
 // It leaves out those that an event of the soak has the name or the effect of (automatic_events.cc).
 void AddAutomaticEvents(const AutomaticKinds& named, Soak& soak);
-void AddDoubleEvents(Soak& soak);  // After the automatic events.
+void CheckNamedKinds(Entry& entry, const AutomaticKinds& named, const Soak& soak);
+void ReadLimits(Entry& entry, const AutomaticKinds& named, Soak& soak);  // It takes automatic events away again.
+void AddDoubleEvents(Soak& soak);                                        // After that.
 
 }  // namespace csnake::config

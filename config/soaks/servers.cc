@@ -189,6 +189,11 @@ void CheckPortsAndFolders(Entry& entry, const Soak& soak) {
     for (const std::string& name : NamesIn(*one.text, "dir"))
       if (FindServer(soak, name) == nullptr)
         return entry.Complain(one.key, "{dir:" + name + "} names no server" + Suggestion(name, NamesOf(soak)));
+    // A program's own text may look like this too, so only a near miss is an error.
+    for (const std::string& name : NamesIn(*one.text, "host"))
+      if (const std::string hint = Suggestion(name, NamesOf(soak));
+          FindServer(soak, name) == nullptr && hint.contains("did you mean"))
+        return entry.Complain(one.key, ("{host:" + name + "} names no server").append(hint));
   }
   const input::Node list = entry.At("servers");
   for (size_t i = 0; i < soak.servers.size(); ++i) {

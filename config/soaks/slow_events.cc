@@ -17,9 +17,9 @@ constexpr double kByteNs = 1e9 * model::kActivityBytes;  // The cost at one byte
 // The cost of an iteration; 0 if the text has another form.
 double CostNs(StressUnit unit, std::string_view text) {
   if (unit == StressUnit::kTime) return static_cast<double>(ParseDuration(text).value_or(0));
-  if (unit == StressUnit::kSpeed) {
-    if (!text.ends_with("/s")) return 0;
-    std::string size(text.substr(0, text.size() - 2));
+  if (unit == StressUnit::kSpeed || unit == StressUnit::kSize) {
+    if (text.ends_with("/s") != (unit == StressUnit::kSpeed)) return 0;
+    std::string size(text.substr(0, text.find("/s")));
     std::ranges::replace(size, 'k', 'K');  // Reports write kB/s.
     const int64_t bytes = ParseSize(size).value_or(0);
     return bytes > 0 ? kByteNs / static_cast<double>(bytes) : 0;
@@ -31,6 +31,7 @@ double CostNs(StressUnit unit, std::string_view text) {
 
 std::string ExpectedLevel(StressUnit unit, int64_t most_ns) {
   if (unit == StressUnit::kTime) return "a duration of up to " + FormatDuration(most_ns) + ", such as 200ms";
+  if (unit == StressUnit::kSize) return "a size of at least 103KB, such as 300MB";
   if (unit == StressUnit::kFactor)
     return "how many times slower it is, above 1 and up to " + std::to_string(1 + (most_ns / model::kProcessorTickNs));
   return "a speed of at least " + std::to_string(std::llround(std::ceil(kByteNs / static_cast<double>(most_ns)))) +

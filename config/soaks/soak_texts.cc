@@ -54,6 +54,14 @@ std::set<std::string> PortNamesOf(const Soak& soak) {
   return names;
 }
 
+std::set<std::string> HostNamesOf(const Soak& soak) {
+  std::set<std::string> names;
+  for (const SoakText& one : TextsOf(soak))
+    for (const std::string& name : NamesIn(*one.text, "host"))
+      if (FindServer(soak, name) != nullptr) names.insert(name);
+  return names;
+}
+
 int PortNumber(std::string_view text) {
   uint16_t port = 0;
   const auto [end, error] = std::from_chars(text.begin(), text.end(), port);

@@ -30,6 +30,9 @@ std::vector<SoakText> TextsOf(const Soak& soak);
 // The names of the {port:NAME} that its servers are given. In a soak without servers such text stands for itself.
 std::set<std::string> PortNamesOf(const Soak& soak);
 
+// The servers that a {host:NAME} names. With any other name such text stands for itself.
+std::set<std::string> HostNamesOf(const Soak& soak);
+
 // The port that `text` is the number of; 0 when it is none.
 int PortNumber(std::string_view text);
 

@@ -8,6 +8,7 @@
 #include "config/input/limits.h"
 #include "config/nearest.h"
 #include "config/placeholders.h"
+#include "config/soaks/builds.h"
 #include "config/soaks/recovery.h"
 #include "config/soaks/servers.h"
 #include "config/soaks/soak_texts.h"
@@ -19,7 +20,7 @@ namespace {
 constexpr auto kKeys = std::to_array<std::string_view>(
     {"name",     "run",   "dir",    "env",         "vary",       "warmup",   "health",  "events",          "cpus",
      "servers",  "setup", "rate",   "auto_events", "conditions", "timeouts", "signals", "longest_timeout", "dir_limit",
-     "recovery", "roles", "verify", "scales",      "horizon"});
+     "recovery", "roles", "verify", "scales",      "horizon",    "builds",   "limits"});
 
 void ReadRate(Entry& entry, Soak& soak) {
   constexpr double kRateMax = 1e12;
@@ -45,6 +46,8 @@ void CheckSettings(Entry& entry, const Soak& soak) {
       if (!entry.End() || std::ranges::find(known, name) != known.end()) continue;
       if (name == "dir" || (name == "rate" && soak.rate > 0)) continue;
       if (name == "rate") return entry.Complain(key, "{rate} needs the number at which it begins, such as rate: 1000");
+      if (name == "build" && known.empty())
+        return entry.Complain(key, "{build} needs its values, such as builds: {current: build, previous: /opt/1.4}");
       if (name == "port" && std::string_view(key) == "servers")
         return entry.Complain(key,
                               "{port} needs a server with `count`; elsewhere give the port a name, as in {port:db}");
@@ -163,7 +166,11 @@ model::Result<Soak> ReadSoak(const Config& config, const input::Node& node) {
   ReadSignals(config, entry, soak);
   ReadRoles(entry, soak);
   ReadEvents(config, entry, soak);
+  ReadBuilds(config, entry, soak);
+  CheckNeeds(entry, soak);
+  if (entry.End()) CheckNamedKinds(entry, automatic, soak);
   if (entry.End()) AddAutomaticEvents(automatic, soak);
+  ReadLimits(entry, automatic, soak);
   if (entry.End()) AddDoubleEvents(soak);
   soak.recovery = ReadRecovery(config, entry);
   CheckRecovery(entry, soak);

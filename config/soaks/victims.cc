@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "config/placeholders.h"
+#include "config/soaks/builds.h"
 #include "config/soaks/soak_texts.h"
 #include "model/trials/node.h"
 
@@ -70,7 +71,7 @@ std::vector<disturb::Target> TargetsOf(const Soak& soak, const SoakEvent& event,
   }
   std::vector<disturb::Target> targets;
   for (const std::string& victim : victims) {
-    targets.push_back({victim, others});
+    targets.push_back({victim, others, 0, victims, !event.to.empty(), event.length_ns});
     std::erase(targets.back().others, victim);
   }
   return targets;
@@ -99,7 +100,22 @@ std::string SoleVictimOf(const Soak& soak, const SoakEvent& event) {
   return !event.of_server || FindServer(soak, name) != nullptr || soak.roles.contains(name) ? name : "";
 }
 
+bool StopsAllServers(const Soak& soak, const SoakEvent& event) {
+  return KindOf(event).needs == disturb::Needs::kPeers ||
+         (KindOf(event).Restarts() && event.victims.size() == 1 && Means(soak, event.victims.front(), kAll));
+}
+
+std::string WhatIsLacking(const Soak& soak, const Server& server, const disturb::Trigger& kind) {
+  using enum disturb::Needs;
+  if (kind.needs == kPeers && soak.servers.size() < 2) return "there is no other server";
+  if (kind.needs == kFolder && !HasFolder(soak, server)) return "it has no {dir}";
+  if (kind.needs == kName && !HostNamesOf(soak).contains(server.name)) return "nothing calls it by {host:NAME}";
+  if (!kind.SwitchesBuild() || InOtherBuild(soak, server) != nullptr) return "";
+  return soak.other_build.empty() ? "the soak has no `builds`" : "it does not use {build}";
+}
+
 std::string WhyNotAutomatic(const Soak& soak, const Server& server, const disturb::Trigger& kind) {
+  if (std::string lack = WhatIsLacking(soak, server, kind); !lack.empty()) return lack;
   constexpr int kSparesOne = 3;  // Of so many equal nodes, the others are a majority.
   if (kind.fate == disturb::Fate::kStaysAway &&
       (server.group.empty() || std::ranges::count(soak.servers, server.group, &Server::group) < kSparesOne))

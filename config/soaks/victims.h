@@ -38,6 +38,11 @@ std::vector<SoakEvent> TurnsOf(const Soak& soak, const SoakEvent& event);
 // and length do not describe the whole event.
 std::string SoleVictimOf(const Soak& soak, const SoakEvent& event);
 
+// No other server can take over meanwhile.
+bool StopsAllServers(const Soak& soak, const SoakEvent& event);
+
+// What the server lacks for any event of the kind. Empty: nothing.
+std::string WhatIsLacking(const Soak& soak, const Server& server, const disturb::Trigger& kind);
 // Why this server has no automatic event of the kind, unless its own `auto_events` name it. Empty: nothing speaks against one.
 std::string WhyNotAutomatic(const Soak& soak, const Server& server, const disturb::Trigger& kind);
 

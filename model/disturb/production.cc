@@ -30,6 +30,9 @@ Production OfCost(const model::Condition& condition, const model::Vulnerability&
   const Stress* stress = StressOf(condition.slowed->site);
   const auto cost_ns = static_cast<double>(condition.cost_ns);
   const double level = found.stays_from > 0 ? found.stays_from : found.today + cost_ns;
+  // Limits are mostly set well above the usual need.
+  if (stress != nullptr && stress->unit == Stress::Unit::kSize)
+    return {.distance = found.capacity > 0 ? level / found.capacity / kUtilisation : 0};
   if (stress != nullptr && !stress->adds_up) return {.distance = level / OrdinaryNs(*stress) / kTimesTheSoak};
   // The level of a factor leaves out the work itself.
   const double own_ns = stress != nullptr && stress->unit == Stress::Unit::kFactor ? OrdinaryNs(*stress) : 0;

@@ -5,6 +5,7 @@
 
 #include "model/disturb/stresses/bandwidth.h"
 #include "model/disturb/stresses/delay.h"
+#include "model/disturb/stresses/memory.h"
 #include "model/disturb/stresses/message.h"
 #include "model/disturb/stresses/processor.h"
 #include "model/disturb/stresses/read.h"
@@ -16,8 +17,8 @@ namespace csnake::disturb {
 
 // The joint ones come last.
 std::span<const Stress* const> AllStresses() {
-  static constexpr std::array kAll = {&kRead,      &kWrite, &kSync,      &kMessage,
-                                      &kBandwidth, &kDelay, &kProcessor, &kTransfer};
+  static constexpr std::array kAll = {&kRead,  &kWrite,     &kSync,   &kMessage, &kBandwidth,
+                                      &kDelay, &kProcessor, &kMemory, &kTransfer};
   return kAll;
 }
 

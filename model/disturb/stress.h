@@ -22,6 +22,7 @@ struct Usage {
   uint64_t link_bytes = 0;  // Each direction has its own limit, so at each look only the busier one counts.
   uint64_t link_pieces = 0;
   uint64_t processor_ns = 0;
+  uint64_t memory_byte_seconds = 0;
 };
 
 // The devices of one server. Each time is that of an iteration, and 0 takes the cost away.
@@ -33,6 +34,7 @@ class Devices {
   virtual void NarrowLinks(int64_t each_ns) = 0;
   virtual void DelayLinks(int64_t each_ns) = 0;
   virtual void SlowProcessor(int64_t each_ns) = 0;
+  virtual void LimitMemory(int64_t each_ns) = 0;
 };
 
 // Names in `conditions`. Only the first is asked for by a file that has no such key.
@@ -43,8 +45,8 @@ inline constexpr std::string_view kInAllServers = "all_servers";
 inline constexpr int64_t kThrottledKibNs = 102'400;  // 10 MB/s.
 
 struct Stress {
-  // How a level is told: "4 MB/s", "20 ms", "5 times".
-  enum class Unit : uint8_t { kSpeed, kTime, kFactor };
+  // How a level is told: "4 MB/s", "20 ms", "5 times", "300 MB".
+  enum class Unit : uint8_t { kSpeed, kTime, kFactor, kSize };
   // What brings it about. A server is unseen when its calls bypass the activity library.
   enum class Way : uint8_t { kLibrary, kLibraryOrRelay, kRelay, kSignals };
 
@@ -74,6 +76,7 @@ struct Stress {
   // Of a joint stress, which applies these at one level. It only slows recoveries, so it has no ramp and no row.
   std::span<const Stress* const> parts = {};
 
+  bool IsWorseWhenLower() const { return unit == Unit::kSpeed || unit == Unit::kSize; }  // As it is told.
   bool NeedsRelay(bool is_unseen) const { return way == Way::kRelay || (way == Way::kLibraryOrRelay && is_unseen); }
 };
 

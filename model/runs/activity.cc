@@ -11,9 +11,9 @@ namespace {
 constexpr uint64_t kMark = 0xac71b17e;
 constexpr int kMarkShift = 32, kActivityShift = 28;
 constexpr uint64_t kActivityMask = 0xf, kNameMask = (uint64_t{1} << kActivityShift) - 1;
-constexpr std::array<std::string_view, 13> kNames = {"read",   "write",     "sync",     "message", "connect",
+constexpr std::array<std::string_view, 14> kNames = {"read",   "write",     "sync",     "message", "connect",
                                                      "accept", "process",   "log line", "signal",  "bandwidth",
-                                                     "delay",  "processor", "transfer"};
+                                                     "delay",  "processor", "transfer", "memory"};
 static_assert(kNames.size() <= kActivityMask + 1, "an id has four bits for its activity");
 constexpr std::string_view kFile = "csnake.yml";
 

@@ -29,6 +29,7 @@ enum class Activity : uint8_t {
   kDelay = 10,      // A piece of data crosses one. Its cost holds up no other piece.
   kProcessor = 11,  // It computes for kProcessorTickNs.
   kTransfer = 12,   // kActivityBytes are read, are written or cross its links.
+  kMemory = 13,     // It holds kActivityBytes of memory for a second.
 };
 
 inline constexpr int64_t kActivityBytes = 1024;

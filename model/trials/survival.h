@@ -8,6 +8,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "model/trials/headroom_summary.h"
@@ -144,6 +145,8 @@ struct Survival {
   Tolerance stall = {};  // Of all loops together.
   std::vector<EventSurvival> by_event = {};
   std::vector<Untried> untried = {};
+  std::vector<std::pair<std::string, std::string>> limits =
+      {};  // Declared ones, with their reasons. `untried` has them too.
   std::vector<ScaleSurvival> scales = {};
   std::vector<EventResult> results = {};  // In the order of the soak's events, and then by length.
   std::vector<EventResult> stalls = {};   // The same of the triggers in code, which the matrix does not show.

@@ -46,6 +46,7 @@ void AddCost(const disturb::Stress& stress, int64_t cost_ns, Json& json) {
   json["cost_ns"] = cost_ns;
   if (stress.unit == disturb::Stress::Unit::kSpeed)
     json["bytes_per_second"] = kSecondNs * model::kActivityBytes / cost_ns;
+  if (stress.unit == disturb::Stress::Unit::kSize) json["bytes"] = kSecondNs * model::kActivityBytes / cost_ns;
 }
 
 Json ServerJson(const ServerSurvival& server) {

@@ -77,6 +77,10 @@ std::string ActivityRate(const model::Catalogue& catalogue, const model::Rate& r
     return fmt::format("{} uses {} of a CPU ({} before)", owner,
                        FormatShare(rate.per_second * model::kProcessorTickNs / 1e9),
                        FormatShare(rate.usual * model::kProcessorTickNs / 1e9));
+  if (KindOf(fault) == Activity::kMemory)
+    return fmt::format("{} holds {} of memory ({} before)", owner,
+                       model::FormatBytes(rate.per_second * model::kActivityBytes),
+                       model::FormatBytes(rate.usual * model::kActivityBytes));
   const std::string figures =
       IsBandwidth(fault) ? fmt::format("{} ({} before)", BytesASecond(rate.per_second * model::kActivityBytes),
                                        rate.usual > 0 ? BytesASecond(rate.usual * model::kActivityBytes) : "none")

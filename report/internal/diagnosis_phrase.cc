@@ -18,9 +18,7 @@ namespace {
 constexpr size_t kLoggedColumns = 240;  // A time stamp and a logger's name come first, and leave the message its room.
 constexpr size_t kSymbolColumns = 120;
 
-std::string ByteCount(uint64_t bytes) {
-  return model::Scaled(static_cast<double>(bytes), {"B", "kB", "MB", "GB"}, model::Figure);
-}
+std::string ByteCount(uint64_t bytes) { return model::FormatBytes(static_cast<double>(bytes)); }
 
 // It stays in seconds, so that a reader can recognise the value of a timeout.
 std::string AgeAfter(std::string_view words, int64_t age_ns) {

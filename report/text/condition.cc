@@ -25,7 +25,7 @@ std::string Parts(const model::Catalogue& catalogue, const model::Condition& con
   if (const disturb::Stress* stress = condition.slowed ? disturb::StressOf(condition.slowed->site) : nullptr) {
     const std::string level = FormatStress(*stress, static_cast<double>(condition.cost_ns));
     parts.push_back(ActivityName(catalogue, *condition.slowed) +
-                    (IsBandwidth(*condition.slowed) ? " at " + level : " " + level + " slower"));
+                    (stress->IsWorseWhenLower() ? " at " + level : " " + level + " slower"));
   } else if (condition.slowed) {
     const Step step = StepOf(catalogue, *condition.slowed);
     parts.push_back(fmt::format("{}{} {} slower{}", Code(step.who),

@@ -84,7 +84,7 @@ std::string Coloured(const std::optional<Matrix::Cell>& cell) {
 
 // "verify after crash 6.0 s, leader: 515 of 4,213 writes are lost"
 std::vector<std::string> NotesOf(const Matrix& matrix) {
-  std::vector<std::string> notes;
+  std::vector<std::string> notes = matrix.limits;
   for (const Matrix::Row& row : matrix.rows)
     for (size_t column = 0; const std::optional<Matrix::Cell>& cell : row.cells)
       if (const std::string& victim = matrix.victims[column++]; cell && !cell->note.empty())
@@ -128,6 +128,8 @@ std::string TitleOfMatrix(const model::SoakSetup& setup) { return "What " + OneL
 
 Matrix MatrixOf(const model::Survival& survival, const Overruns& overruns) {
   Matrix matrix{.title = TitleOfMatrix(survival.setup)};
+  for (const auto& [name, reason] : survival.limits)
+    matrix.limits.push_back(OneLine(fmt::format("declared limit, {}: {}", name, reason)));
   const auto column_of = [&](const EventResult& result) {
     return PlaceOf(matrix.victims, result.victim.empty() ? "whole system" : OneLine(result.victim));
   };

@@ -37,6 +37,7 @@ struct Matrix {
   std::string title = {};
   std::vector<std::string> victims = {};  // Each has a cell.
   std::vector<Row> rows = {};
+  std::vector<std::string> limits = {};  // "declared limit, full_restart: it needs a bootstrap".
 };
 
 inline constexpr std::string_view kMatrixLegend =

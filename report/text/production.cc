@@ -79,7 +79,7 @@ std::string LessStress(const model::Catalogue& catalogue, const model::Condition
   const Stress* stress = disturb::StressOf(slowed.site);
   if (stress == nullptr) return fmt::format("{} took only {} more", Slowed(catalogue, larger), FormatCost(cost_ns));
   const std::string level = FormatStress(*stress, cost_ns);
-  if (stress->unit == kSpeed) return fmt::format("its {} had {}", stress->words.device, level);
+  if (stress->IsWorseWhenLower()) return fmt::format("its {} had {}", stress->words.device, level);
   return stress->unit == kFactor ? fmt::format("its {} was only {} slower", stress->words.device, level)
                                  : fmt::format("its added latency was only {}", level);
 }

@@ -85,7 +85,7 @@ std::string SlowestOf(const ServerSurvival& server, const Stress& stress) {
       std::ranges::find(server.slowest, model::FaultOf(stress.activity, server.name), &model::Slowest::activity);
   if (found == server.slowest.end()) return kUntried;
   if (found->overloaded_ns > 0) return "overloaded at " + Speed(stress, found->overloaded_ns);
-  const char* const open = stress.unit == Stress::Unit::kSpeed ? " or less" : " or more";
+  const char* const open = stress.IsWorseWhenLower() ? " or less" : " or more";
   return Speed(stress, found->cost_ns) + (found->bound == model::Bound::kNone ? open : "");
 }
 
@@ -280,8 +280,9 @@ std::vector<Rows> BlocksOf(const SurvivalTable& table) {
 
 std::string UntriedText(const model::Untried& untried) {
   const size_t servers = untried.what.size() > kNamesShown / 2 ? kNamesShown / 2 : kNamesShown;
-  return Listed(untried.what) + (untried.servers.empty() ? "" : " of " + Listed(untried.servers, servers)) + ": " +
-         untried.why;
+  const size_t kinds = untried.servers.size() > kNamesShown ? kNamesShown / 2 : kNamesShown;
+  return Listed(untried.what, kinds) + (untried.servers.empty() ? "" : " of " + Listed(untried.servers, servers)) +
+         ": " + untried.why;
 }
 
 std::string TableText(const SurvivalTable& table) {

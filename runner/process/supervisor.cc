@@ -19,9 +19,12 @@
 #include <cstdlib>
 #include <cstring>
 #include <set>
+#include <vector>
 
 #include "instrument/hooks/clocks/simulated.h"
 #include "instrument/hooks/spool.h"
+#include "runner/intercept/go/image.h"
+#include "runner/intercept/go/program.h"
 #include "runner/intercept/relay/join.h"
 #include "runner/process/descendants.h"
 #include "runner/process/descriptor.h"
@@ -65,7 +68,15 @@ bool BecomeUser(const Report& report) {
          syscall(SYS_setuid, report.user) == 0 && prctl(PR_SET_PDEATHSIG, SIGKILL) == 0;
 }
 
-[[noreturn]] void BecomeTarget(const Launch& launch, Report& report) {
+// A static Go program gets its clock from the library of the process that executes it.
+std::vector<const char*> ThroughShell(const Launch& launch) {
+  std::vector<const char*> words = {"/bin/sh", "-c", CSNAKE_EXEC_SCRIPT};
+  for (char* const* word = launch.arguments; *word != nullptr; ++word) words.push_back(*word);
+  words.push_back(nullptr);
+  return words;
+}
+
+[[noreturn]] void BecomeTarget(const Launch& launch, const std::vector<const char*>& through_shell, Report& report) {
   report.target = getpid();
   setpgid(0, 0);  // So that a target that signals its own group does not hit the supervisor.
   prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -97,7 +108,10 @@ bool BecomeUser(const Report& report) {
   sigset_t none;
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
-  execvp(launch.arguments[0], launch.arguments);
+  if (getenv(CSNAKE_ENV_VDSO) != nullptr && csnake_go_named(launch.arguments[0]) == CSNAKE_STATIC_GO)
+    execv(through_shell.front(), const_cast<char* const*>(through_shell.data()));
+  else
+    execvp(launch.arguments[0], launch.arguments);
   report.start_error = errno;
   _exit(127);
 }
@@ -194,8 +208,9 @@ void BeParent(const Launch& launch, pid_t keeper, Report& report) {
   report.start_error = relay::PrepareToJoin();
   if (report.start_error != 0) return;
   const int64_t begin = Now();
+  const std::vector<const char*> through_shell = ThroughShell(launch);
   const pid_t target = vfork();  // Nothing is copied: the child only makes system calls until it is another program.
-  if (target == 0) BecomeTarget(launch, report);
+  if (target == 0) BecomeTarget(launch, through_shell, report);
   if (target < 0) report.start_error = errno;
   report.launched = true;
   if (target > 0) {

@@ -22,7 +22,7 @@ constexpr int64_t kProcessesEveryNs = 1'000'000'000;
 constexpr int kSampledProcesses = 24;  // Of one node. A server may have one for each client.
 
 std::string WhyCallsAreUnseen(const std::string& program) {
-  return WhyPastTheLibrary(program).empty() ? WhatItsFileForbids(program) : "it is written in Go";
+  return IsWrittenInGo(program) ? "it is written in Go" : WhatItsFileForbids(program);
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include <system_error>
 #include <utility>
 
+#include "model/trials/node.h"
 #include "runner/intercept/keeper/simulated_clock.h"
 #include "runner/intercept/relay/page.h"
 #include "runner/process/run_directories.h"
@@ -54,6 +55,8 @@ std::string TryRelay(const std::string& directory) {
 
 }  // namespace
 
+std::string HostNameOf(const std::string& server) { return server + relay::kDomain; }
+
 Links::Links(std::vector<std::string> nodes, Command command, std::shared_ptr<relay::Page> page, Descriptor bell,
              Process process)
     : nodes_(std::move(nodes)),
@@ -65,7 +68,7 @@ Links::Links(std::vector<std::string> nodes, Command command, std::shared_ptr<re
 }
 
 void Links::GiveTo(const std::string& node, Command& command) const {
-  if (HasLinks() || HasDiskOf(node))
+  if (NumberOf(node) < nodes_.size() && (HasLinks() || HasDiskOf(node)))
     SetVariable(command.environment,
                 std::string(relay::kNodeVariable) + "=" + std::to_string(NumberOf(node)) + ":" + command_.directory);
 }
@@ -90,6 +93,32 @@ void Links::SetDiskCost(const std::string& node, Activity activity, int64_t each
 void Links::StallDisk(const std::string& node, bool is_stalled) {
   if (Knows(node)) Set(Of(node).is_stalled, is_stalled);
 }
+void Links::FillDisk(const std::string& server, bool is_full) {
+  if (Knows(server)) Set(Of(server).is_full, is_full);
+}
+void Links::KeepUnsynced(const std::string& server, bool keeps) {
+  if (Knows(server)) Set(Of(server).keeps_unsynced, keeps);
+}
+void Links::CutPower(const std::string& server, bool is_off) {
+  has_lost_power_ = true;
+  if (Knows(server)) Set(Of(server).has_no_power, is_off);
+}
+void Links::Forget(const std::string& node, const std::string& other, bool also_opened) {
+  if (!Knows(node) || !Knows(other)) return;
+  for (const bool forgets : {true, false}) {
+    Of(node).forgets_opened[NumberOf(other)] = forgets && also_opened;
+    Set(Of(node).forgets_accepted[NumberOf(other)], forgets);
+  }
+}
+void Links::ChangeAddress(const std::string& server) {
+  if (Knows(server)) Set(Of(server).moves, Of(server).moves + 1);
+}
+void Links::HideName(const std::string& server, bool is_hidden) {
+  if (Knows(server)) Set(Of(server).is_name_hidden, is_hidden);
+}
+void Links::FailName(const std::string& server, bool fails) {
+  if (Knows(server)) Set(Of(server).is_name_failing, fails);
+}
 
 bool Links::HasLinks() const { return page_->has_links; }
 bool Links::HasDiskOf(const std::string& node) const {
@@ -109,7 +138,10 @@ LinkCounts Links::CountsOf(const std::string& node) const {
           .syncs = counts.disk[relay::kSync],
           .stalled = counts.stalled,
           .stalled_syncs = counts.stalled_syncs,
-          .paid = counts.paid};
+          .paid = counts.paid,
+          .lost = counts.lost,
+          .refused_writes = counts.refused_writes,
+          .failed_lookups = counts.failed_lookups};
 }
 
 std::string Links::BypassBetween(const std::string& one, const std::string& other, bool slows) const {
@@ -174,7 +206,11 @@ Result<std::shared_ptr<Links>> Links::Start(std::vector<std::string> nodes, cons
   if (!page) return std::unexpected(page.error());
   (*page)->nodes = nodes.size();
   (*page)->has_links = relaying.links;
-  for (size_t i = 0; i < nodes.size(); ++i) (*page)->has_disk[i] = relaying.disks.contains(nodes[i]);
+  (*page)->has_names = std::ranges::contains(nodes, kHelpers);
+  for (size_t i = 0; i < nodes.size(); ++i) {
+    (*page)->has_disk[i] = relaying.disks.contains(nodes[i]);
+    if (nodes[i] != kHelpers && nodes[i] != model::kLoadNode) nodes[i].copy((*page)->names[i], relay::kNameMax - 1);
+  }
   Command command{{RelayPath()}, TargetEnvironment(), folder, folder + "/output", kNoTimeout};
   command.network = network;
   if (clock != nullptr) clock->GiveTo(command);

@@ -1,7 +1,7 @@
 // runner/system/links.h — the relay of one system (runner/intercept/relay/README.md), as CSnake starts and steers it.
 //
 // A node is a server by its name, or the load by model::kLoadNode. Commands that prepare or ask the system are none,
-// and reach every server. Every setting holds for connections that exist and for later ones, also after a restart.
+// and reach every server; where servers have names, they are the node kHelpers, which no fault strikes. Every setting holds for connections that exist and for later ones, also after a restart.
 #pragma once
 
 #include <cstdint>
@@ -22,6 +22,10 @@ struct Settings;
 
 namespace csnake::runner {
 
+inline constexpr char kHelpers[] = "(helpers)";
+
+std::string HostNameOf(const std::string& server);  // For {host:NAME}.
+
 // Of one node, since the system began.
 struct LinkCounts {
   uint64_t bytes = 0;  // That it has sent and received.
@@ -32,6 +36,9 @@ struct LinkCounts {
   uint64_t read_bytes = 0, written_bytes = 0, syncs = 0;  // Of files, where its disk is relayed.
   uint64_t stalled = 0, stalled_syncs = 0;                // Calls that met its stalled disk.
   uint64_t paid = 0;                                      // Pieces and calls that had a cost.
+  uint64_t lost = 0;                                      // Its connections that either end has forgotten.
+  uint64_t refused_writes = 0;                            // Calls that met its full disk.
+  uint64_t failed_lookups = 0;                            // Of its name.
 };
 
 // It must outlive the processes of its nodes. A setting is in force when the system next runs. Threads: one at a time.
@@ -54,8 +61,18 @@ class Links {
   // Of kRead, kWrite or kSync, as the activity library charges it.
   void SetDiskCost(const std::string& node, model::Activity activity, int64_t each_ns);
   void StallDisk(const std::string& node, bool is_stalled);  // All its calls on files wait.
+  void FillDisk(const std::string& server, bool is_full);
+  // What is in its {dir} now is durable, and later changes are noted for a power loss. Without that, all is durable.
+  void KeepUnsynced(const std::string& server, bool keeps);
+  void CutPower(const std::string& server, bool is_off);  // Its files change when the power returns.
+  // `node` forgets the connections that it has accepted from `other`, and perhaps those that it has opened too.
+  void Forget(const std::string& node, const std::string& other, bool also_opened);
+  void ChangeAddress(const std::string& server);
+  void HideName(const std::string& server, bool is_hidden);
+  void FailName(const std::string& server, bool fails);
 
   bool HasLinks() const;
+  bool HasLostPower() const { return has_lost_power_; }  // Any server, ever.
   bool HasDiskOf(const std::string& node) const;
   LinkCounts CountsOf(const std::string& node) const;
   // How the two have reached each other past the relay since links have had a fault, with a remedy. Empty is the rule.
@@ -79,6 +96,7 @@ class Links {
   const Descriptor bell_;
   Process process_;
   std::string failure_;
+  bool has_lost_power_ = false;
 };
 
 // Why this machine runs no relay, as a sentence that says what to do. Empty: it does. It is tried once.

@@ -28,6 +28,10 @@ void ServerDevices::DelayLinks(int64_t each_ns) {
   if (links_ != nullptr) links_->SetDelay(name_, each_ns);
 }
 
+void ServerDevices::LimitMemory(int64_t each_ns) {
+  memory_.Set(each_ns > 0 ? 1'000'000'000 * model::kActivityBytes / each_ns : 0);
+}
+
 // The library counts the links of a system without a relay, and the relay those of a server without the library.
 disturb::Usage ServerDevices::Used() {
   const LinkCounts relayed = Relayed();
@@ -44,9 +48,12 @@ disturb::Usage ServerDevices::Used() {
           .messages = messages,
           .link_bytes = link_bytes_,
           .link_pieces = std::max(messages, relayed.pieces),
-          .processor_ns = static_cast<uint64_t>(processor_.UsedNs())};
+          .processor_ns = static_cast<uint64_t>(processor_.UsedNs()),
+          .memory_byte_seconds = memory_.byte_seconds()};
 }
 
-uint64_t ServerDevices::Paid() const { return Load(page_.paid) + Relayed().paid + processor_.stops(); }
+uint64_t ServerDevices::Paid() const {
+  return Load(page_.paid) + Relayed().paid + processor_.stops() + memory_.limited_looks();
+}
 
 }  // namespace csnake::runner

@@ -106,6 +106,9 @@ class RunningSoak : public Soak {
     if (std::ranges::any_of(config::FaultsIn(parts_.commands.soak()), restarts_program))
       if (auto asked = starts_.AskForNotes(); !asked) return asked;
     if (auto started = servers_.Start(stop, folders_); !started) return started;
+    // What the set-up has written is durable.
+    for (const SoakServer& server : servers_.all())
+      if (parts_.commands.relaying().keeps_unsynced) parts_.commands.links()->KeepUnsynced(server.config().name, true);
     return load_.Start();
   }
 

@@ -11,6 +11,7 @@
 #include "model/runs/activity.h"
 #include "runner/intercept/activity/page.h"
 #include "runner/intercept/keeper/preload.h"
+#include "runner/intercept/keeper/simulated_clock.h"
 #include "runner/process/output.h"
 #include "runner/process/shared_page.h"
 
@@ -103,7 +104,10 @@ void SoakActivity::ApplyCost(Server& server, const disturb::Stress& stress) {
   if (processor.is_slow()) slow_.push_back(&processor);
 }
 
-void SoakActivity::RestUntil(SimulatedClock* clock, int64_t end_ns) { SlowProcessor::RestUntil(slow_, clock, end_ns); }
+void SoakActivity::RestUntil(SimulatedClock* clock, int64_t end_ns) {
+  SlowProcessor::RestUntil(slow_, clock, end_ns);
+  for (auto& [name, server] : servers_) server.devices->memory().Look(NowNsOn(clock));
+}
 
 uint64_t SoakActivity::Paid() const {
   uint64_t paid = 0;

@@ -43,8 +43,9 @@ class SoakActivity {
   uint64_t UsedBy(const std::string& server, const disturb::Stress& stress) const {
     return stress.count(servers_.at(server).devices->Used());
   }
-  // As RestUntilOn(). A slow processor acts only here.
+  // As RestUntilOn(). A slow processor and a limit on memory act only here.
   void RestUntil(SimulatedClock* clock, int64_t end_ns);
+  bool HasRunOutOfMemory(const std::string& server) const { return servers_.at(server).devices->memory().has_killed(); }
   bool StopsServers() const { return !slow_.empty(); }
 
   void CountLogLines();  // At each look, before the output is freed.

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "config/placeholders.h"
+#include "config/soaks/builds.h"
 #include "config/soaks/soak_texts.h"
 #include "config/soaks/timeouts.h"
 #include "instrument/hooks/spool.h"
@@ -28,7 +29,8 @@ Result<SoakCommands> SoakCommands::Make(const config::Config& config, const conf
                                         const Settings& settings, std::shared_ptr<SimulatedClock> simulated,
                                         const std::string& directory, const Relaying& relaying) {
   SoakCommands made;
-  made.soak_ = soak;
+  made.soak_ = relaying.has_previous_build ? config::WithOtherBuild(soak) : soak;
+  made.relaying_ = relaying;
   made.simulated_ = std::move(simulated);
   made.directory_ = directory;
   made.working_directory_ = AbsolutePath(config, soak.dir);
@@ -39,6 +41,7 @@ Result<SoakCommands> SoakCommands::Make(const config::Config& config, const conf
     if (const auto good = made.Check(*one.text); !good) return std::unexpected(good.error());
   for (const config::Server& server : soak.servers) {
     made.values_["dir:" + server.name] = made.FolderOf(&server);
+    made.values_["host:" + server.name] = HostNameOf(server.name);
     auto account = AccountOf(server);
     if (!account) return std::unexpected(account.error());
     made.accounts_[server.name] = *std::move(account);
@@ -53,11 +56,17 @@ Result<SoakCommands> SoakCommands::Make(const config::Config& config, const conf
   auto network = MakeSoakNetwork(config, soak, directory);
   if (!network) return std::unexpected(network.error());
   made.network_ = *std::move(network);
-  if (relaying == Relaying{}) return made;
+  auto clocks = relaying.skews_clocks ? WallClocks::Make(soak, directory + "/spool") : WallClocks();
+  if (!clocks) return std::unexpected(clocks.error());
+  made.wall_clocks_ = *std::move(clocks);
+  const bool has_names = !config::HostNamesOf(soak).empty();  // The relay is their name server.
+  made.relaying_.links |= has_names;
+  if (!made.relaying_.NeedsRelay()) return made;
   if (!WhyNoRelay().empty()) return Fail(Code::kUnavailable, WhyNoRelay());
   Words members{std::string(model::kLoadNode)};
   for (const config::Server& server : soak.servers) members.push_back(server.name);
-  auto relay = Links::Start(std::move(members), relaying, directory, made.network_.pid, made.simulated());
+  if (has_names) members.emplace_back(kHelpers);
+  auto relay = Links::Start(std::move(members), made.relaying_, directory, made.network_.pid, made.simulated());
   if (!relay) return std::unexpected(relay.error());
   made.relay_ = *std::move(relay);
   return made;
@@ -127,12 +136,14 @@ Command SoakCommands::OfSoak(const Words& words, const config::Server* server, c
   command.network = network_.pid;
   command.appends = true;
   if (simulated_) simulated_->GiveTo(command);
+  if (relay_) relay_->GiveTo(kHelpers, command);
   return command;
 }
 
 Command SoakCommands::OfSystem(const Words& words, const config::Server* server, const std::string& output) const {
   Command command = OfSoak(words, server, output);
   if (relay_ && server != nullptr) relay_->GiveTo(server->name, command);
+  if (server != nullptr) wall_clocks_.GiveTo(server->name, command);
   return command;
 }
 

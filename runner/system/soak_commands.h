@@ -19,6 +19,7 @@
 #include "runner/system/server_folder.h"
 #include "runner/system/soak.h"
 #include "runner/system/soak_network.h"
+#include "runner/system/wall_clocks.h"
 
 namespace csnake::runner {
 
@@ -68,6 +69,8 @@ class SoakCommands {
   std::string KilledFile() const { return directory_ + "/killed"; }  // It tells the load who is gone for good.
   SimulatedClock* simulated() const { return simulated_.get(); }     // Null in real time.
   Links* links() const { return relay_.get(); }                      // Null without a relay.
+  const WallClocks& wall_clocks() const { return wall_clocks_; }
+  const Relaying& relaying() const { return relaying_; }
   // On the clock that all its commands have.
   int64_t NowNs() const { return NowNsOn(simulated()); }
   void RestUntil(int64_t end_ns) const { RestUntilOn(simulated(), end_ns); }
@@ -80,12 +83,14 @@ class SoakCommands {
   std::string directory_;
   std::string working_directory_;
   Settings settings_;
-  Settings values_;                          // The settings, {rate}, and every {port:NAME} and {dir:NAME}.
+  Settings values_;                          // The settings, {rate}, and every {port:NAME}, {dir:NAME} and {host:NAME}.
   std::map<std::string, Account> accounts_;  // By server.
   std::vector<ReservedPort> ports_;
   SoakNetwork network_;
   std::shared_ptr<SimulatedClock> simulated_;
   std::shared_ptr<Links> relay_;
+  WallClocks wall_clocks_;
+  Relaying relaying_;
 };
 
 // Asks a program of a system to end, and waits a short time for that, so that the next one ends after it. One that

@@ -9,6 +9,7 @@
 #include <system_error>
 #include <utility>
 
+#include "config/soaks/builds.h"
 #include "runner/health/health_pattern.h"
 #include "runner/intercept/keeper/packets.h"
 #include "runner/process/listeners.h"
@@ -41,15 +42,34 @@ int64_t SizeOf(const std::string& path) {
 
 SoakServer::SoakServer(const config::Server& server, const SoakCommands& commands, SoakActivity& activity,
                        ProcessTree& system)
-    : server_(server),
+    : server_(&server),
+      other_build_(config::InOtherBuild(commands.soak(), server)),
       commands_(commands),
+      activity_(activity),
       system_(system),
       command_(commands.OfSystem(server.run, &server, "output." + server.name)),
-      ready_command_(commands.OfHelper(server.ready.run, &server, "ready." + server.name,
-                                       commands.soak().timeouts.ready_command_ns)) {
+      ready_command_(ReadyCommand()) {
   activity.GiveTo(server.name, command_, own_);
   command_.leaves_running = true;
   command_.terminal = !server.ready.log.empty();  // Into a file, C's stdout would hold the awaited line back.
+}
+
+Command SoakServer::ReadyCommand() const {
+  return commands_.OfHelper(server_->ready.run, server_, "ready." + server_->name,
+                            commands_.soak().timeouts.ready_command_ns);
+}
+
+// The command keeps the libraries that others have given to it.
+void SoakServer::SwitchBuild() {
+  if (other_build_ == nullptr) return;
+  const Command before = commands_.OfSystem(server_->run, server_, "");
+  std::swap(server_, other_build_);
+  const Command after = commands_.OfSystem(server_->run, server_, "");
+  command_.arguments = after.arguments;
+  for (const std::string& variable : after.environment)
+    if (!std::ranges::contains(before.environment, variable)) SetVariable(command_.environment, variable);
+  ready_command_ = ReadyCommand();
+  has_new_files_ = server_->files != other_build_->files;
 }
 
 void SoakServer::Join() {
@@ -57,9 +77,10 @@ void SoakServer::Join() {
   Restart();
 }
 
-void SoakServer::Restart() {
+void SoakServer::Restart(int64_t delay_ns) {
   TakeDown();
-  away_until_ns_ = 0;
+  away_until_ns_ = delay_ns > 0 || joint_stop_ ? commands_.NowNs() + delay_ns : 0;
+  if (joint_stop_) joint_stop_->NoteStart(away_until_ns_);
   Advance();
 }
 
@@ -69,6 +90,11 @@ void SoakServer::TakeDown() {
   if (process_) process_->AskToEnd();
   phase_ = Phase::kEnding;
   away_until_ns_ = kForGood;
+}
+
+void SoakServer::TakePartIn(std::shared_ptr<JointStop> stop) {
+  joint_stop_ = std::move(stop);
+  joint_stop_->Add(server_->name);
 }
 
 // A script may have to clean up after its server, and a process that does not listen may stand for one in a container.
@@ -104,7 +130,8 @@ void SoakServer::Advance() {
   const auto stepped = Step();
   if (stepped) return;
   failure_ = stepped.error().message;
-  if (server_.restarts && was_ready_ && phase_ != Phase::kPreparing && away_until_ns_ != kForGood) {
+  const bool is_restarted = server_->restarts || is_supervised_ || activity_.HasRunOutOfMemory(server_->name);
+  if (is_restarted && was_ready_ && phase_ != Phase::kPreparing && away_until_ns_ != kForGood) {
     if (restarts_++ == 0) remark_ = failure_.substr(0, failure_.find(".\n")) + ", and was restarted";
     TakeDown();
     away_until_ns_ = commands_.NowNs() + kRestartNs;
@@ -115,16 +142,25 @@ void SoakServer::Advance() {
   if (process_) process_->AskToEnd();
 }
 
+bool SoakServer::MayStart() {
+  if (process_ && !process_->Gone()) return false;
+  const int64_t now_ns = commands_.NowNs();
+  if (!joint_stop_) return now_ns >= away_until_ns_;
+  joint_stop_->NoteEnded(server_->name, now_ns);
+  return joint_stop_->IsDue(away_until_ns_, now_ns);
+}
+
 Result<void> SoakServer::Step() {
-  if (phase_ == Phase::kEnding && (!process_ || process_->Gone()) && commands_.NowNs() >= away_until_ns_) {
+  if (phase_ == Phase::kEnding && MayStart()) {
+    joint_stop_.reset();
     if (process_ && process_->OutlastedGrace())
-      remark_ = fmt::format("server {} did not end within {} of SIGTERM, so it was killed", server_.name,
+      remark_ = fmt::format("server {} did not end within {} of SIGTERM, so it was killed", server_->name,
                             commands_.Limit(&Timeouts::stop_ns));
     process_.reset();
     phase_ = Phase::kPreparing;
-    if (joins_) setup_.emplace(commands_, &server_, starts_ > 0);
+    if (joins_) setup_.emplace(commands_, server_, starts_ > 0);
     if (joins_ && starts_ > 0)
-      if (auto made = commands_.EmptyFolderOf(server_); !made) return made;
+      if (auto made = commands_.EmptyFolderOf(*server_); !made) return made;
   }
   if (phase_ == Phase::kPreparing) {
     const auto prepared = setup_ ? setup_->Advance() : true;
@@ -135,7 +171,7 @@ Result<void> SoakServer::Step() {
   if (phase_ != Phase::kStarting && phase_ != Phase::kReady) return {};
   if (auto alive = CheckAlive(); !alive || phase_ == Phase::kReady) return alive;
   const auto ready = IsReady();
-  if (!ready) return Fail(Code::kUnavailable, "server " + server_.name + ": ready: " + ready.error().message);
+  if (!ready) return Fail(Code::kUnavailable, "server " + server_->name + ": ready: " + ready.error().message);
   if (*ready) phase_ = Phase::kReady;
   was_ready_ |= *ready;
   // A server that does not get ready after a restart may be in the very outage that a trial looks for.
@@ -144,8 +180,10 @@ Result<void> SoakServer::Step() {
 }
 
 Result<void> SoakServer::Launch() {
-  if (auto written = joins_ ? commands_.WriteFilesOf(server_) : Result<void>(); !written) return written;
-  joins_ = false;
+  if (auto written = joins_ || has_new_files_ ? commands_.WriteFilesOf(*server_) : Result<void>(); !written)
+    return written;
+  joins_ = has_new_files_ = false;
+  if (Links* const links = commands_.links()) links->HideName(server_->name, false);
   setup_.reset();
   read_to_ = SizeOf(command_.output);  // An earlier start may have printed that it is ready.
   heard_.clear();
@@ -153,7 +191,7 @@ Result<void> SoakServer::Launch() {
   answer_.clear();
   auto process = Process::Start(command_);
   const auto begun = process ? process->AwaitStart() : std::unexpected(process.error());
-  if (!begun) return Fail(Code::kUnavailable, "server " + server_.name + ": " + begun.error().message);
+  if (!begun) return Fail(Code::kUnavailable, "server " + server_->name + ": " + begun.error().message);
   own_.AddSupervisor(process->supervisor());
   system_.AddSupervisor(process->supervisor());
   process_.emplace(*std::move(process));
@@ -170,19 +208,19 @@ Result<void> SoakServer::CheckAlive() {
   const std::string how =
       exit ? "ended with " + EndingOf(*exit, commands_.soak().timeouts) : "ended (" + exit.error().message + ")";
   if (exit && exit->ending == model::Ending::kTimedOut)
-    remark_ = fmt::format("server {} was ended, because a signal had stopped it for {}", server_.name,
+    remark_ = fmt::format("server {} was ended, because a signal had stopped it for {}", server_->name,
                           commands_.Limit(&Timeouts::frozen_ns));
   return Fail(
       Code::kUnavailable,
-      commands_.Explain(fmt::format("server {}{} {}{}", server_.name, starts_ > 1 ? " was started again and" : "", how,
+      commands_.Explain(fmt::format("server {}{} {}{}", server_->name, starts_ > 1 ? " was started again and" : "", how,
                                     phase_ == Phase::kStarting ? " before it was ready" : ""),
                         command_));
 }
 
 Result<bool> SoakServer::IsReady() {
-  const config::Ready& ready = server_.ready;
+  const config::Ready& ready = server_->ready;
   if (!ready.run.empty()) return AskReadyCommand();
-  if (!ready.log.empty()) return HasPrinted(commands_.Fill(ready.log, &server_));
+  if (!ready.log.empty()) return HasPrinted(commands_.Fill(ready.log, server_));
   return ready.port.empty() || (process_ && Listens(process_->supervisor(), commands_.PortOf(ready.port)));
 }
 
@@ -224,18 +262,18 @@ std::string SoakServer::WhatIsAwaited() const {
   if (phase_ == Phase::kEnding)
     return away_until_ns_ > 0 ? "it waits for its next start" : "it has not ended since SIGTERM";
   if (phase_ == Phase::kPreparing) return "its setup has not ended";
-  const config::Ready& ready = server_.ready;
+  const config::Ready& ready = server_->ready;
   if (!ready.port.empty()) return fmt::format("nothing listens on port {}", commands_.PortOf(ready.port));
   if (!ready.run.empty())
     return ShellWords(ready_command_.arguments) + (answer_.empty() ? " has not ended" : " ends with " + answer_);
   if (MayBeReadyUnseen()) return "it printed faster than CSnake could read, so its ready line may have been missed";
-  return "it has not printed \"" + commands_.Fill(ready.log, &server_) + "\"" +
+  return "it has not printed \"" + commands_.Fill(ready.log, server_) + "\"" +
          (starts_ > 1 ? " again; either this start is slow, or only the first start prints that text" : "");
 }
 
 std::string SoakServer::ExplainWait(const std::string& how) const {
   if (setup_) return setup_->Explain("had not ended");
-  return commands_.Explain(fmt::format("server {} {}: {}", server_.name, how, WhatIsAwaited()), command_);
+  return commands_.Explain(fmt::format("server {} {}: {}", server_->name, how, WhatIsAwaited()), command_);
 }
 
 }  // namespace csnake::runner

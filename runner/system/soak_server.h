@@ -10,6 +10,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -19,6 +20,7 @@
 #include "model/status.h"
 #include "runner/process/process.h"
 #include "runner/process/process_tree.h"
+#include "runner/system/joint_stop.h"
 #include "runner/system/setup_steps.h"
 #include "runner/system/soak_activity.h"
 #include "runner/system/soak_commands.h"
@@ -33,8 +35,11 @@ class SoakServer {
   SoakServer(const config::Server& server, const SoakCommands& commands, SoakActivity& activity, ProcessTree& system);
 
   void Join();
-  void Restart();
+  void Restart(int64_t delay_ns = 0);
   void TakeDown();
+  void TakePartIn(std::shared_ptr<JointStop> stop);  // After TakeDown(), and until its next start.
+  void Supervise() { is_supervised_ = true; }        // From now on, as with `restart: always`.
+  void SwitchBuild();  // For its next start. It does nothing if its two builds are the same.
   void Advance();
   // Sends the signal to all its processes. False when it has none. After SIGKILL only an event starts it again.
   bool Signal(int number);
@@ -47,7 +52,7 @@ class SoakServer {
     if (process_) process_->EndIfFrozen();
   }
 
-  const config::Server& config() const { return server_; }
+  const config::Server& config() const { return *server_; }
   Command& command() { return command_; }  // Of its next start.
   Phase phase() const { return phase_; }
   uint32_t restarts() const { return restarts_; }  // After it had ended by itself.
@@ -63,6 +68,8 @@ class SoakServer {
   std::string TakeRemark() { return std::exchange(remark_, {}); }
 
  private:
+  Command ReadyCommand() const;
+  bool MayStart();
   model::Result<void> Step();
   model::Result<void> Launch();
   model::Result<void> CheckAlive();
@@ -71,14 +78,18 @@ class SoakServer {
   bool NeedsShutdown();
   bool HasPrinted(const std::string& text);
 
-  const config::Server& server_;
+  const config::Server* server_;
+  const config::Server* other_build_;  // May be null.
   const SoakCommands& commands_;
+  const SoakActivity& activity_;
   ProcessTree& system_;
   ProcessTree own_;
   Command command_;
   Command ready_command_;
   Phase phase_ = Phase::kUnstarted;
-  bool joins_ = false;  // Its next start is one with an empty folder.
+  bool joins_ = false;          // Its next start is one with an empty folder.
+  bool has_new_files_ = false;  // Those of `files` differ in the build of its next start.
+  bool is_supervised_ = false;
   bool was_ready_ = false;
   bool has_heard_all_ = true;  // Of its output since its last start.
   int starts_ = 0;
@@ -92,6 +103,7 @@ class SoakServer {
   std::string heard_;    // The end of its output so far.
   std::string failure_;
   std::string remark_;
+  std::shared_ptr<JointStop> joint_stop_;
   std::optional<SetupSteps> setup_;
   std::optional<Process> process_;
   std::optional<Process> asked_;

@@ -5,6 +5,7 @@
 
 #include "config/soaks/schedule.h"
 #include "config/soaks/victims.h"
+#include "model/disturb/triggers/clock_jump.h"
 #include "model/trials/node.h"
 #include "runner/system/links.h"
 #include "runner/system/questions.h"
@@ -120,14 +121,31 @@ Result<void> Strike::TakeDown(const Member& member, disturb::Ending ending) {
   return Reach(member, {});
 }
 
+Result<void> Strike::StopTogether(const Member& server) {
+  return TakeDown(server, disturb::Ending::kGentle).transform([&] { servers_.Find(server)->TakePartIn(joint_stop_); });
+}
+
+// Only the fault that has taken a server down may start it, or that fault would end early.
+Result<void> Strike::Release(const Member& server) {
+  if (held_down_.erase(server) > 0)
+    overlaps_.Count({"down", server}, false);
+  else if (overlaps_.IsNeeded({"down", server}))
+    return model::Fail(Code::kNotFound, "server " + server + " is still down from an earlier fault");
+  return {};
+}
+
+Result<void> Strike::StartLater(const Member& server, int64_t delay_ns) {
+  return Reach(server, Release(server).transform([&] { servers_.Find(server)->Restart(delay_ns); }));
+}
+
 Result<void> Strike::Start(const Member& member, disturb::Folder folder) {
+  if (event_.of_server && folder == disturb::Folder::kKept) return StartLater(member, 0);
   if (event_.of_server) {
-    // Only the fault that has taken a server down may start it, or that fault would end early.
-    if (held_down_.erase(member) > 0)
-      overlaps_.Count({"down", member}, false);
-    else if (overlaps_.IsNeeded({"down", member}))
-      return model::Fail(Code::kNotFound, "server " + member + " is still down from an earlier fault");
-    folder == disturb::Folder::kEmpty ? servers_.Find(member)->Join() : servers_.Find(member)->Restart();
+    if (auto released = Release(member); !released) return released;
+    // A later power loss must not bring back the files of the folder that is emptied now.
+    for (const bool keeps : {false, true})
+      if (commands_.relaying().keeps_unsynced) commands_.links()->KeepUnsynced(member, keeps);
+    servers_.Find(member)->Join();
     return Reach(member, {});
   }
   // The configuration of a server says best how to start it.
@@ -144,7 +162,17 @@ void Strike::StallDisk(const Member& server, bool is_stalled) {
   NoteIoUring(server);
 }
 
-uint64_t Strike::Stalled(const Member& server) const { return commands_.links()->CountsOf(server).stalled; }
+// The relay does not see a sync through io_uring, and would take data that is durable.
+void Strike::CutPower(const Member& server, bool is_off) {
+  if (is_off && NoteIoUring(server)) commands_.links()->KeepUnsynced(server, false);
+  commands_.links()->CutPower(server, overlaps_.Count({"power", server}, is_off));
+  std::vector<Member> others = config::NodesOf(commands_.soak(), {});
+  std::ranges::replace(others, server, Member(model::kLoadNode));
+  for (const Member& other : others) {
+    Cut(server, other, is_off);
+    Cut(other, server, is_off);
+  }
+}
 
 void Strike::Slow(const Member& server, bool is_slow) {
   activity_.AddCost(server, *disturb::StressNamed(event_.stress), is_slow ? event_.cost_ns : -event_.cost_ns);
@@ -152,11 +180,6 @@ void Strike::Slow(const Member& server, bool is_slow) {
   if (!config::NeedsLinks(event_)) return;
   links_.emplace(server, model::kLoadNode);
   for (const config::Server& other : commands_.soak().servers) links_.emplace(server, other.name);
-}
-
-// Another stress of the same server is paid too, so the use of this fault's own device is its effect.
-uint64_t Strike::Slowed(const Member& server) const {
-  return activity_.UsedBy(server, *disturb::StressNamed(event_.stress));
 }
 
 std::vector<pid_t> Strike::ProcessesOf(const Member& server) const {
@@ -171,9 +194,10 @@ OpenFiles Strike::FilesOf(const Member& server) const {
   return OpenFilesOf(ProcessesOf(server), commands_.FolderOf(&*std::ranges::find(all, server, &config::Server::name)));
 }
 
-void Strike::NoteIoUring(const Member& server) {
-  if (UsesIoUring(ProcessesOf(server)))
-    bypassed_ = "it misses the asynchronous I/O of " + server + " (io_uring); switch that off in its settings";
+bool Strike::NoteIoUring(const Member& server) {
+  if (!UsesIoUring(ProcessesOf(server))) return false;
+  bypassed_ = "it misses the asynchronous I/O of " + server + " (io_uring); switch that off in its settings";
+  return true;
 }
 
 // A write to a mapping needs no disk until it is synced. So a server that waits in a sync has met the stall.
@@ -191,13 +215,68 @@ void Strike::NoteChangedFiles(const Member& server) {
 
 void Strike::Cut(const Member& from, const Member& to, bool is_cut) {
   commands_.links()->Cut(from, to, overlaps_.Count({"cut", from, to}, is_cut));
-  links_.emplace(from, to);
 }
-uint64_t Strike::Held(const Member& member) const { return commands_.links()->CountsOf(member).held; }
-void Strike::Reset(const Member& one, const Member& other, bool is_on) {
-  commands_.links()->Reset(one, other, overlaps_.Count({"reset", std::min(one, other), std::max(one, other)}, is_on));
-  links_.emplace(one, other);
+
+void Strike::Set(disturb::Defect defect, const Member& member, const Member& other, bool is_on) {
+  using enum disturb::Defect;
+  Links* const links = commands_.links();
+  if (!other.empty()) links_.emplace(member, other);
+  switch (defect) {
+    case kCut:
+      return Cut(member, other, is_on);
+    case kReset:
+      return links->Reset(member, other,
+                          overlaps_.Count({"reset", std::min(member, other), std::max(member, other)}, is_on));
+    case kStalledDisk:
+      return StallDisk(member, is_on);
+    case kFullDisk:
+      NoteIoUring(member);
+      return links->FillDisk(member, overlaps_.Count({"full", member}, is_on));
+    case kNoPower:
+      return CutPower(member, is_on);
+    case kFailingName:
+      return links->FailName(member, overlaps_.Count({"name", member}, is_on));
+    case kWrongClock: {
+      const int64_t jump_ns =
+          event_.jump_ns != 0 ? event_.jump_ns : std::chrono::nanoseconds(disturb::kUsualJump).count();
+      return commands_.wall_clocks().Shift(member, is_on ? jump_ns : -jump_ns);
+    }
+    case kSlow:
+      return Slow(member, is_on);
+  }
 }
-uint64_t Strike::Resets(const Member& member) const { return commands_.links()->CountsOf(member).resets; }
+
+uint64_t Strike::Met(disturb::Defect defect, const Member& member) const {
+  using enum disturb::Defect;
+  const LinkCounts counts = commands_.links() != nullptr ? commands_.links()->CountsOf(member) : LinkCounts();
+  switch (defect) {
+    case kCut:
+      return counts.held;
+    case kReset:
+      return counts.resets;
+    case kStalledDisk:
+      return counts.stalled;
+    case kFullDisk:
+      return counts.refused_writes;
+    case kNoPower:
+      return 0;
+    case kFailingName:
+      return counts.failed_lookups;
+    case kWrongClock:
+      return commands_.wall_clocks().WrongReadings(member);
+    case kSlow:  // Another stress of the same server is paid too, so the use of this fault's own device is its effect.
+      return activity_.UsedBy(member, *disturb::StressNamed(event_.stress));
+  }
+  std::unreachable();
+}
+
+// A Unix socket joins two processes of one machine, and cannot be lost in this way. So no link is noted as bypassed.
+void Strike::Forget(const Member& member, const Member& other, disturb::Connections which) {
+  commands_.links()->Forget(member, other, which == disturb::Connections::kAll);
+}
+
+void Strike::HideName(const Member& server) {
+  if (Links* const links = commands_.links()) links->HideName(server, true);
+}
 
 }  // namespace csnake::runner

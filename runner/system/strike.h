@@ -5,6 +5,7 @@
 
 #include <atomic>
 #include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <utility>
@@ -59,21 +60,28 @@ class Strike final : private disturb::Cluster {
   model::Result<void> Send(const Member& member, disturb::Signal signal) override;
   model::Result<void> TakeDown(const Member& member, disturb::Ending ending) override;
   model::Result<void> Start(const Member& member, disturb::Folder folder) override;
+  model::Result<void> StartLater(const Member& server, int64_t delay_ns) override;
+  model::Result<void> StopTogether(const Member& server) override;
   uint64_t Reached() const override { return reached_.size(); }
-  void Cut(const Member& from, const Member& to, bool is_cut) override;
-  uint64_t Held(const Member& member) const override;
-  void Reset(const Member& one, const Member& other, bool is_on) override;
-  uint64_t Resets(const Member& member) const override;
-  void StallDisk(const Member& server, bool is_stalled) override;
-  uint64_t Stalled(const Member& server) const override;
-  void Slow(const Member& server, bool is_slow) override;
-  uint64_t Slowed(const Member& server) const override;
+  void Supervise(const Member& server) override { servers_.Find(server)->Supervise(); }
+  void SwitchBuild(const Member& server) override { servers_.Find(server)->SwitchBuild(); }
+  void HideName(const Member& server) override;
+  void ChangeAddress(const Member& server) override { commands_.links()->ChangeAddress(server); }
+  void Set(disturb::Defect defect, const Member& member, const Member& other, bool is_on) override;
+  uint64_t Met(disturb::Defect defect, const Member& member) const override;
+  void Forget(const Member& member, const Member& other, disturb::Connections which) override;
+  uint64_t Forgotten(const Member& member) const override { return commands_.links()->CountsOf(member).lost; }
   model::Result<void> SetAddedLoads(int copies) override { return loads_.Set(copies); }
   uint64_t WorkingLoads() const override { return loads_.working(); }
 
+  model::Result<void> Release(const Member& server);
+  void Cut(const Member& from, const Member& to, bool is_cut);
+  void StallDisk(const Member& server, bool is_stalled);
+  void CutPower(const Member& server, bool is_off);
+  void Slow(const Member& server, bool is_slow);
   std::vector<pid_t> ProcessesOf(const Member& server) const;
   OpenFiles FilesOf(const Member& server) const;
-  void NoteIoUring(const Member& server);
+  bool NoteIoUring(const Member& server);
   void NoteChangedFiles(const Member& server);
   std::string WhyIncomplete() const;
   model::Result<void> Reach(const Member& member, model::Result<void> result);
@@ -92,6 +100,7 @@ class Strike final : private disturb::Cluster {
   size_t applied_ = 0;  // The fault lasts for so many of the first targets.
   std::set<Member> reached_;
   std::set<Member> held_down_;
+  std::shared_ptr<JointStop> joint_stop_ = std::make_shared<JointStop>();
   uint64_t count_before_ = 0;
   std::string not_made_;
   std::string bypassed_;                       // Of a disk.

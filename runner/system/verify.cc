@@ -90,6 +90,8 @@ Result<Try> TryOnce(const SoakCommands& commands, int64_t trigger_ns, const std:
   const config::Soak& soak = commands.soak();
   Command command = commands.OfHelper(soak.verify, nullptr, "verify", soak.timeouts.setup_ns);
   SetVariable(command.environment, "CSNAKE_TRIGGER_NS=" + std::to_string(trigger_ns));
+  const bool has_lost_power = commands.links() != nullptr && commands.links()->HasLostPower();
+  SetVariable(command.environment, has_lost_power ? "CSNAKE_POWER_LOST=1" : "CSNAKE_POWER_LOST=");
   SetVariable(command.environment, "CSNAKE_KILLED=" + commands.KilledFile());
   const auto exit = AwaitAnswer(commands, command, stop);
   if (!exit) return std::unexpected(exit.error());

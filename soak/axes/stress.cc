@@ -22,7 +22,7 @@ Vulnerability CostToday(const Table& table, const Scenario& top) {
   Vulnerability cost{.knob = Vulnerability::Knob::kCost, .bound = model::Bound::kNone};
   if (const disturb::Stress* stress = disturb::StressOf(disturb::SlowedSite(condition, {}))) {
     cost.activity = condition.slowed;
-    cost.is_bandwidth = stress->unit == disturb::Stress::Unit::kSpeed;
+    cost.is_bandwidth = stress->IsWorseWhenLower();
   }
   for (const Trial* trial : table.Row({}, trigger))
     if (const model::ExtraWork* loop = FindExtra(*trial, condition.slowed); loop != nullptr && cost.today == 0)

@@ -78,7 +78,9 @@ std::optional<Knee> KneeOfDevice(const Measures& measures, const Series& activit
       std::ranges::any_of(
           steps, [&](const RampStep& one) { return one.cost_ns >= kMoreWork * *full_ns && is_within_capacity(one); }))
     full_ns.reset();
-  if (measures.record().looks[step.span.end - 1].missing > 0) return Knee{step.cost_ns / kCostStep};
+  if (measures.record().looks[step.span.end - 1].missing > 0 ||
+      std::ranges::any_of(measures.Looks(step.span), &model::TrialLook::server_restarts))
+    return Knee{step.cost_ns / kCostStep};
   if (full_ns && KeepsRate(step)) return Knee{*full_ns};  // It has a thread for each request, and they pile up.
   if (!measures.IsHealthBack(step.span.Part(1, 2)))
     return Knee{std::min(HealthyNs(measures, steps), full_ns.value_or(step.cost_ns))};

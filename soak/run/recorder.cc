@@ -30,7 +30,7 @@ bool IsPassingEvent(const config::Soak& soak, const model::TrialPlan& plan) {
   const config::SoakEvent* event = config::FindEvent(soak, plan.trigger.event);
   return event != nullptr && plan.role == TrialRole::kSweep && plan.setup.condition.IsNone() &&
          config::IsSearched(soak, plan.trigger) && !config::KindOf(*event).Restarts() &&
-         config::KindOf(*event).fate != disturb::Fate::kStaysAway;
+         !config::KindOf(*event).is_rare && config::KindOf(*event).fate != disturb::Fate::kStaysAway;
 }
 
 bool HasRecovered(const TrialRecord& record) {
@@ -83,8 +83,7 @@ Result<void> Recorder::StartSystem(const model::SoakSetup& setup, model::Clock c
   const auto found = SoakOf(setup);
   if (!found) return std::unexpected(found.error());
   const config::Soak* const soak = *found;
-  if (relaying != runner::Relaying() && !runner::WhyNoRelay().empty())
-    return Fail(Code::kUnavailable, runner::WhyNoRelay());
+  if (relaying.NeedsRelay() && !runner::WhyNoRelay().empty()) return Fail(Code::kUnavailable, runner::WhyNoRelay());
   auto started = std::make_unique<Started>(Started{.setup = setup, .soak = soak, .clock = clock, .relaying = relaying});
   auto good = Start(world_, healthy_, stop_, *started, survey);
   if (!started->system)
@@ -98,9 +97,8 @@ Result<void> Recorder::StartSystem(const model::SoakSetup& setup, model::Clock c
                                        : ", which had reached no site");
   if (!good) return good;
   for (const Sample& sample : started->at_rest) usage_.Add(sample.look);
-  if (clock == model::Clock::kReal)  // Simulated time needs the C library.
-    for (const config::Server& server : soak->servers)
-      if (!WhyUnseen(*started, server.name).empty()) unseen_[soak->name].insert(server.name);
+  for (const config::Server& server : soak->servers)
+    if (!WhyUnseen(*started, server.name).empty()) unseen_[soak->name].insert(server.name);
   started_ = std::move(started);
   return {};
 }
@@ -196,7 +194,7 @@ Result<TrialRecord> Recorder::RecordOnItsClock(const model::TrialPlan& plan) {
                        .lacks_process = error.cause == model::Cause::kNoSuchProcess};
   };
   if (!prepared) {
-    if (RelayingFor(**soak, plan, unseen_[plan.setup.name]) == runner::Relaying())
+    if (!RelayingFor(**soak, plan, unseen_[plan.setup.name]).NeedsRelay())
       return skip(prepared.error(), !plan.setup.condition.IsNone());
     auto record = skip(prepared.error(), true);
     // Another machine may have the relay, so it is tried again.

@@ -15,12 +15,11 @@ runner::Relaying RelayingFor(const config::Soak& soak, const model::TrialPlan& p
   runner::Relaying relaying;
   if (const auto* event = config::FindEvent(soak, plan.trigger.IsNothing() ? plan.control_of : plan.trigger.event)) {
     const disturb::Trigger& kind = config::KindOf(*event);
-    relaying.links = config::NeedsLinks(*event);
-    // The library misses the calls that the C library makes by itself. Any server may come to hold a role.
-    for (const config::Server& server : soak.servers)
-      if (config::TouchesDisk(*event)) relaying.disks.insert(server.name);
+    relaying.AddNeedsOf(soak, *event);
+    // The controls of all events are compared with each other, so they have the current build.
+    relaying.has_previous_build &= !plan.trigger.IsNothing();
     // Only the relay shows what the return of such a server moves. A machine that refuses it still gets the event.
-    if (!unseen.empty() && kind.Restarts() && kind.HasLength() && plan.setup.condition.IsNone() &&
+    if (!unseen.empty() && kind.Restarts() && kind.HasLength() && !kind.is_rare && plan.setup.condition.IsNone() &&
         std::ranges::count(soak.conditions, disturb::kRelayedDisk) > 0 && runner::WhyNoRelay().empty()) {
       relaying.links = true;
       relaying.disks.insert(unseen.begin(), unseen.end());

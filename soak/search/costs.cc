@@ -63,7 +63,7 @@ class CostExplorer {
     for (const Trial* trial : RecoveriesAsConfigured(table_))
       for (const model::ExtraWork& work : trial->extra)
         if (const Feeder feeder{trial, work, !soak.subject.IsSearched(trial->trigger)};
-            feeder.is_required || feeder.IsOfRecovery())
+            (feeder.is_required || feeder.IsOfRecovery()) && !soak.subject.IsRare(trial->trigger))
           if (Feeder& best = feeders_[work.fault]; best.trial == nullptr || feeder.Merit() > best.Merit())
             best = feeder;
     for (const Reached* loop : first) {
@@ -198,15 +198,19 @@ class CostExplorer {
   // soak bears, even without any such trigger. In real time, its ladders would take the instances that slow recoveries need.
   void OfferDevice(const Fault& device) {
     const std::string_view server = model::OwnerOf(soak_.catalogue, device.site).name;
-    const Priority priority = soak_.subject.LacksHooks(server) && soak_.clock() == model::Clock::kSimulated
-                                  ? Priority::kLikely
-                                  : Priority::kRest;
+    // Few reports begin with a lack of memory, and in those a restart has more to load than fits.
+    const bool is_memory = disturb::StressOf(device.site)->unit == disturb::Stress::Unit::kSize;
+    const Priority priority =
+        !is_memory && soak_.subject.LacksHooks(server) && soak_.clock() == model::Clock::kSimulated ? Priority::kLikely
+                                                                                                    : Priority::kRest;
     if (table_.Probes({}, {.fault = device}).empty())
       return Offer(device, {table_.With({}), {.fault = device}, model::TrialRole::kCapacity}, 0, 0, priority);
     std::vector<Scenario> cases;
     for (const int64_t length_ns : kBlindNs)
       for (const config::SoakEvent& event : soak_.subject.events)
-        if (event.faults.empty() && config::KindOf(event).fate == disturb::Fate::kStandsStill &&
+        if (const disturb::Trigger& kind = config::KindOf(event);
+            event.faults.empty() && kind.HasLength() && !kind.is_rare &&
+            (kind.fate == disturb::Fate::kStandsStill || (is_memory && kind.Restarts())) &&
             length_ns <= PatientNs(soak_.clock()) &&
             (server == model::kAllServers || std::ranges::count(event.victims, server) > 0))
           cases.push_back({{}, {.event = event.name, .length_ns = event.length_ns > 0 ? event.length_ns : length_ns}});

@@ -21,7 +21,7 @@ namespace {
 bool MayKill(const Searched& soak) {
   return std::ranges::all_of(soak.subject.events, [&](const config::SoakEvent& event) {
     const Trigger trigger{.event = event.name};
-    return !event.automatic || !event.of_server ||
+    return !event.automatic || !event.of_server || config::KindOf(event).is_rare ||
            (!soak.table.Row({}, trigger).empty() &&
             std::ranges::none_of(ResultsOf(soak.table, trigger), &model::EventResult::no_failover));
   });
@@ -52,7 +52,23 @@ Priority PriorityOf(const Searched& soak, const Trigger& trigger, bool is_long) 
   if (is_long != is_simulated || !soak.subject.LacksHooks(model::kAllServers) || !soak.IsOfRole(trigger))
     return Priority::kRest;
   // An absence of minutes shows the largest recovery and what grows.
-  return is_simulated && trigger.length_ns > kSimulatedPatientNs ? Priority::kNext : Priority::kLikely;
+  return is_simulated && trigger.length_ns > kSimulatedPatientNs && !soak.subject.IsRare(trigger) ? Priority::kNext
+                                                                                                  : Priority::kLikely;
+}
+
+// Leases, logs and backoffs that last for minutes give no sign of that in a shorter absence.
+void WantAbsencesOfAnHour(const Searched& soak, std::vector<Wanted>& wanted) {
+  if (soak.subject.survey.speed * kCheapAbsenceNs < kLongestAbsenceNs) return;
+  for (const auto events : {soak.subject.events, soak.subject.searched_events})
+    for (const config::SoakEvent& event : events) {
+      const Trigger trigger{.event = event.name, .length_ns = kLongestAbsenceNs};
+      const Trials& row = soak.table.Row({}, trigger);
+      const auto has_recovered = [](const model::Trial* one) { return one->outcome == model::Outcome::kRecovered; };
+      if (config::KindOf(event).is_absence && event.length_ns == 0 && event.automatic && !row.empty() &&
+          std::ranges::all_of(row, has_recovered) && SweepIn(row, trigger.length_ns) == nullptr &&
+          soak.IsOfRole(trigger) && IsChosen(trigger, soak.options))
+        wanted.push_back(soak.Explore({soak.subject.setup, trigger}, Priority::kRest));
+    }
 }
 
 }  // namespace
@@ -82,7 +98,9 @@ void WantSearchedEvents(const Searched& soak, std::vector<Wanted>& wanted) {
 void PostponeFurtherAbsences(const Searched& soak, std::span<Wanted> wanted) {
   if (soak.options.required_first) return;
   for (Wanted& one : wanted)
-    if (const Trigger& trigger = one.plan.trigger; IsFurtherAbsence(soak.subject, trigger.event)) {
+    if (const Trigger& trigger = one.plan.trigger; soak.subject.IsRare(trigger)) {
+      one.priority = std::max(one.priority, Priority::kLikely);
+    } else if (IsFurtherAbsence(soak.subject, trigger.event)) {
       const bool is_long = trigger.length_ns > FirstTrigger(*soak.subject.FindEvent(trigger.event)).length_ns;
       one.priority = std::max(one.priority, PriorityOf(soak, trigger, is_long));
     }
@@ -93,7 +111,8 @@ void WantLongerAbsences(const Searched& soak, std::vector<Wanted>& wanted) {
   std::map<std::vector<std::string>, const model::Trial*> longest;  // By its victims.
   for (const auto& [key, row] : soak.table.rows())
     if (const config::SoakEvent* event = soak.subject.FindEvent(key.second.event);
-        key.first.IsNone() && event != nullptr && event->of_server && event->length_ns == 0)
+        key.first.IsNone() && event != nullptr && event->of_server && event->length_ns == 0 &&
+        !soak.subject.IsRare(key.second))
       for (const model::Trial* trial : row)
         if (const model::Trial*& known = longest[event->victims];
             known == nullptr || trial->trigger.length_ns > known->trigger.length_ns)
@@ -104,9 +123,13 @@ void WantLongerAbsences(const Searched& soak, std::vector<Wanted>& wanted) {
         length_ns >= kLongestAbsenceNs || !IsChosen(trial->trigger, soak.options))
       continue;
     const int64_t longer_ns = std::min(kLongestAbsenceNs, static_cast<int64_t>(kLeap) * length_ns);
+    // It goes before the stresses only if it will take no longer than one of their trials.
+    const Priority of_role =
+        kLeap * static_cast<double>(trial->real_ns) <= kQuickTrialNs ? Priority::kNext : Priority::kLikely;
     wanted.push_back(soak.Explore({soak.subject.setup, WithLength(trial->trigger, longer_ns)},
-                                  soak.IsOfRole(trial->trigger) ? Priority::kLikely : Priority::kRest));
+                                  soak.IsOfRole(trial->trigger) ? of_role : Priority::kRest));
   }
+  WantAbsencesOfAnHour(soak, wanted);
 }
 
 }  // namespace csnake::soak

@@ -89,7 +89,7 @@ std::vector<Recovery> RecoveriesOf(const Searched& soak, int64_t length_ns) {
           IsNeedlesslyWide(one, has_peers) || one.Lasting(length_ns).recovery_ns < kStallNs.front())
         continue;
       if (const config::SoakEvent* event = soak.subject.FindEvent(trial->trigger.event)) {
-        if (event->automatic && !event->faults.empty()) continue;
+        if ((event->automatic && !event->faults.empty()) || soak.subject.IsRare(trial->trigger)) continue;
         one.restarts = config::KindOf(*event).fate == disturb::Fate::kRestarts;
         for (const std::string& victim : event->victims)
           one.victims.push_back(InFirstNode(soak.catalogue, model::FaultOf(model::Activity::kConnect, victim)));

@@ -266,6 +266,7 @@ void SoakSearch::WantConditions(const Searched& soak, std::span<const Required> 
   for (const Required& one : required) {
     if (one.is_scenario || one.trial == nullptr || one.trial->outcome != Outcome::kRecovered) continue;
     const Trigger& trigger = one.plan.trigger;
+    if (subject_.IsRare(trigger)) continue;
     if (!one.trial->rose.empty()) felt.push_back(trigger);
     if ((!one.trial->rose.empty() || !trigger.fault) && IsChosen(trigger, options_)) for_scales.push_back(trigger);
   }

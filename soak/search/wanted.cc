@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "config/soaks/victims.h"
 #include "model/runs/activity.h"
 #include "model/trials/equal_nodes.h"
 #include "soak/obstacles.h"
@@ -37,6 +38,11 @@ bool Subject::LacksHooks(std::string_view server) const {
     });
   const model::Trigger mark{.fault = model::FaultOf(model::Activity::kConnect, server)};
   return std::ranges::count(survey.reached, mark, &Reached::trigger) > 0;
+}
+
+bool Subject::IsRare(const model::Trigger& trigger) const {
+  const config::SoakEvent* const event = FindEvent(trigger.event);
+  return event != nullptr && event->by_default && config::KindOf(*event).is_rare;
 }
 
 bool Subject::May(std::string_view condition) const { return std::ranges::count(conditions, condition) > 0; }

@@ -67,6 +67,7 @@ struct Subject {
   bool IsSearched(const model::Trigger& trigger) const {
     return !trigger.event.empty() && std::ranges::count(events, trigger.event, &config::SoakEvent::name) == 0;
   }
+  bool IsRare(const model::Trigger& trigger) const;  // It is an event of a rare kind, which no file asks for.
   Allowance allowance() const { return {longest_timeout_ns, horizon_ns}; }
   bool May(std::string_view condition) const;
   bool LacksHooks(std::string_view server) const;

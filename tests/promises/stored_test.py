@@ -2,6 +2,7 @@
 """What earlier releases stored opens whole, and gives the same findings under the same ids."""
 import json
 import math
+import re
 import subprocess
 import tempfile
 import unittest
@@ -11,6 +12,21 @@ from workspace import (BIN, CONDITIONAL, CONFIRMED, HERE, PLAUSIBLE, csnake, doc
                        stored_project)
 
 WORDING = {"story", "explanation", "doubt", "note", "next", "table"}  # Sentences may improve.
+
+# Release 0.6.0 added these faults. An older campaign has not tried them, and says so.
+LATER_FAULTS = re.compile("(event )?(new_address|silent_loss|full_restart|reverse_restart|lone_start|dns_failure|"
+                          "power_loss|full_disk|upgrade|rollback|crashed_upgrade|clock_jump)|limits on memory")
+
+
+def without_later_faults(document):
+    for soak in document.get("survival", []):
+        later = [one for one in soak["events"] if LATER_FAULTS.match(one["name"])]
+        assert not any(one["survived"] or one["failed"] for one in later)
+        soak["events"] = [one for one in soak["events"] if one not in later]
+        for one in soak["not_tried"]:
+            one["what"] = [what for what in one["what"] if not LATER_FAULTS.match(what)]
+        soak["not_tried"] = [one for one in soak["not_tried"] if one["what"]]
+    return document
 
 
 def differences(old, new, path="$"):
@@ -31,7 +47,8 @@ def differences(old, new, path="$"):
 class Recorded(unittest.TestCase):
     def assert_as_recorded(self, file, *command):
         recorded = documents((self.project / file).read_text())
-        self.assertEqual(list(differences(recorded, documents(output(self.project, *command, "--json")))), [])
+        today = list(map(without_later_faults, documents(output(self.project, *command, "--json"))))
+        self.assertEqual(list(differences(recorded, today)), [])
 
     def correct(self, was, now):
         recorded = self.project / "csnake-findings.json"
@@ -175,7 +192,8 @@ class Servers(Recorded):
         self.project = servers_project(self.project, "unasked")
         for downtime in "6.0 s", "8.0 s", "3 min":  # That release said "ok" to a downtime as long as the fault.
             self.correct(f'"words":"ok","times":"{downtime}', f'"words":"no failover","times":"{downtime}')
-        self.correct("4 of 4 events", "8 of 8 events")  # The required set has crashes and isolations.
+        self.correct("4 of 4 events", "8 of 9 events")  # The required set has crashes, isolations and a silent loss.
+        self.correct("join, kill, other rates and 7 more", "join, kill, new_address and 21 more")
         self.correct("spare a member", "spare a node")
         self.assert_findings_table_and_trials_are_the_same()
         self.assert_baseline_knows("d-5cce1a6fe9dc", "d-7bba14ab9ddf")
@@ -189,6 +207,7 @@ class Servers(Recorded):
 
     def test_a_clock_that_only_a_remark_named_is_still_a_limit_of_the_verdict(self):
         self.project = servers_project(self.project, "counter")
+        self.correct("stop and 11 more", "stop and 14 more")
         self.assert_findings_table_and_trials_are_the_same()
         self.assertIn("tick may read the cycle counter", output(self.project, "report", "--md=-"))
 
@@ -197,6 +216,7 @@ class Servers(Recorded):
                            ("diagnosed", "c-3ad3623030bc", "d-1e1d71cd5b5b")):
             with self.subTest(name):
                 self.project = servers_project(Path(self.enterContext(tempfile.TemporaryDirectory())), name)
+                self.correct("crash and 16 more", "crash and 29 more")
                 self.assert_findings_table_and_trials_are_the_same()
                 self.assert_baseline_knows(*ids)
 

@@ -9,7 +9,7 @@
 
 namespace csnake::search_bench {
 
-inline constexpr size_t kActivities = std::to_underlying(model::Activity::kTransfer) + 1;
+inline constexpr size_t kActivities = std::to_underlying(model::Activity::kMemory) + 1;
 
 // A site or an activity.
 struct Meter {

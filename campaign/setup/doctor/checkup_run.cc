@@ -73,6 +73,15 @@ Growth::key_type MessagesOf(const config::Server& server) {
   return {model::FaultOf(model::Activity::kMessage, server.name).site, 0};
 }
 
+// One instance gets them all, so a fault must not need another build, or leave the system to an operator unasked.
+std::vector<config::SoakEvent> FaultsToTry(const config::Soak& soak) {
+  std::vector<config::SoakEvent> faults = config::FaultsIn(soak);
+  std::erase_if(faults, [](const config::SoakEvent& one) {
+    return config::KindOf(one).SwitchesBuild() || (one.by_default && config::KindOf(one).is_rare);
+  });
+  return faults;
+}
+
 // A running system, with all that it has reported and reached so far.
 class Watch {
  public:
@@ -397,7 +406,7 @@ class Try {
     if (!verified) return std::unexpected(verified.error());
     if (const std::string why = verified->failure + verified->unchecked; !why.empty())
       return Fail(Code::kUnavailable, "before any event, " + why);
-    std::vector<config::SoakEvent> events = config::FaultsIn(soak_);
+    std::vector<config::SoakEvent> events = FaultsToTry(soak_);
     const auto keeps_data = [](const config::SoakEvent& event) {
       return config::KindOf(event).fate != Fate::kLosesData;
     };
@@ -468,10 +477,9 @@ class Try {
 };
 
 runner::Relaying RelayingOf(const config::Soak& soak) {
-  runner::Relaying relaying{.links = std::ranges::any_of(soak.events, config::NeedsLinks)};
-  for (const config::Server& server : soak.servers)
-    if (std::ranges::any_of(soak.events, config::TouchesDisk)) relaying.disks.insert(server.name);
-  return relaying == runner::Relaying() || runner::WhyNoRelay().empty() ? relaying : runner::Relaying();
+  runner::Relaying relaying;
+  for (const config::SoakEvent& fault : FaultsToTry(soak)) relaying.AddNeedsOf(soak, fault);
+  return !relaying.NeedsRelay() || runner::WhyNoRelay().empty() ? relaying : runner::Relaying();
 }
 
 Result<Tried> TryOn(model::Clock clock, const config::Config& config, const config::Soak& soak,

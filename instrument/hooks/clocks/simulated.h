@@ -47,6 +47,7 @@ typedef struct csnake_clock_slot {
   uint32_t waits;      /* The thread is in a wait of the library. */
   int64_t charged_ns;  /* Of the thread's processor time, so much is in `now_ns`. */
   int64_t interval_ns; /* Of an alarm that repeats. */
+  int64_t go_read_ns;  /* When a thread of Go last read the clock; 0 for any other thread. */
 } csnake_clock_slot;
 
 typedef struct csnake_simulated {
@@ -69,6 +70,8 @@ typedef struct csnake_simulated {
   char refuser_program[256];
   char refuser_part[128];
   char refusal_detail[128];
+  uint32_t refused_port;   /* Of an outside peer on this machine, which may turn out to be a Go program, */
+  int32_t refused_process; /* or its id. */
 
   uint32_t watched_used;
   uint64_t watched[CSNAKE_WATCHED_SOCKETS]; /* Inodes of sockets for which the kernel may have to send again. */

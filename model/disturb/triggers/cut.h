@@ -6,7 +6,7 @@
 namespace csnake::disturb {
 
 inline model::Result<void> ApplyCut(Cluster& cluster, const Target& target, bool begins) {
-  for (const Member& other : target.others) cluster.Cut(target.victim, other, begins);
+  for (const Member& other : target.others) cluster.Set(Defect::kCut, target.victim, other, begins);
   return {};
 }
 
@@ -17,7 +17,7 @@ inline constexpr Trigger kCut{
     .length = kBrief,
     .needs_links = true,
     .apply = ApplyCut,
-    .count = [](const Cluster& cluster, const Target& target) { return cluster.Held(target.victim); },
+    .count = CountOf<Defect::kCut>,
     .no_effect = "nothing was sent in this direction",
 };
 

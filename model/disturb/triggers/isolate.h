@@ -7,8 +7,8 @@ namespace csnake::disturb {
 
 inline model::Result<void> ApplyIsolate(Cluster& cluster, const Target& target, bool begins) {
   for (const Member& other : target.others) {
-    cluster.Cut(target.victim, other, begins);
-    cluster.Cut(other, target.victim, begins);
+    cluster.Set(Defect::kCut, target.victim, other, begins);
+    cluster.Set(Defect::kCut, other, target.victim, begins);
   }
   return {};
 }
@@ -18,10 +18,11 @@ inline constexpr Trigger kIsolate{
     .noun = "isolation",
     .takes = Takes::kMembers,
     .automatic = Automatic::kRequired,
+    .is_absence = true,
     .length = kBrief,
     .needs_links = true,
     .apply = ApplyIsolate,
-    .count = [](const Cluster& cluster, const Target& target) { return cluster.Held(target.victim); },
+    .count = CountOf<Defect::kCut>,
     .no_effect = "nothing was sent over these links",
 };
 

@@ -6,7 +6,7 @@
 namespace csnake::disturb {
 
 inline model::Result<void> ApplyReset(Cluster& cluster, const Target& target, bool begins) {
-  for (const Member& other : target.others) cluster.Reset(target.victim, other, begins);
+  for (const Member& other : target.others) cluster.Set(Defect::kReset, target.victim, other, begins);
   return {};
 }
 
@@ -17,7 +17,7 @@ inline constexpr Trigger kReset{
     .length = kBrief,
     .needs_links = true,
     .apply = ApplyReset,
-    .count = [](const Cluster& cluster, const Target& target) { return cluster.Resets(target.victim); },
+    .count = CountOf<Defect::kReset>,
     .no_effect = "there was no TCP connection to reset",
 };
 

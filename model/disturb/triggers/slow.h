@@ -6,7 +6,7 @@
 namespace csnake::disturb {
 
 inline model::Result<void> ApplySlow(Cluster& cluster, const Target& target, bool begins) {
-  cluster.Slow(target.victim, begins);
+  cluster.Set(Defect::kSlow, target.victim, {}, begins);
   return {};
 }
 
@@ -17,7 +17,7 @@ inline constexpr Trigger kSlow{
     .length = kBrief,
     .takes_stress = true,
     .apply = ApplySlow,
-    .count = [](const Cluster& cluster, const Target& target) { return cluster.Slowed(target.victim); },
+    .count = CountOf<Defect::kSlow>,
     .no_effect = "no use of the slowed device was seen",
 };
 

@@ -6,7 +6,7 @@
 namespace csnake::disturb {
 
 inline model::Result<void> ApplyStallDisk(Cluster& cluster, const Target& target, bool begins) {
-  cluster.StallDisk(target.victim, begins);
+  cluster.Set(Defect::kStalledDisk, target.victim, {}, begins);
   return {};
 }
 
@@ -16,7 +16,7 @@ inline constexpr Trigger kStallDisk{
     .length = kBrief,
     .touches_disk = true,
     .apply = ApplyStallDisk,
-    .count = [](const Cluster& cluster, const Target& target) { return cluster.Stalled(target.victim); },
+    .count = CountOf<Defect::kStalledDisk>,
     .no_effect = "no file was read, written or synced",
 };
 

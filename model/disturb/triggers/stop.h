@@ -13,6 +13,7 @@ inline constexpr Trigger kStop{
     .name = "stop",
     .noun = "absence",
     .fate = Fate::kRestarts,
+    .is_absence = true,
     .length = std::chrono::minutes(3),
     .apply = ApplyStop,
 };

@@ -14,8 +14,6 @@
 #include <time.h>
 #include <unistd.h>
 
-#define KERNEL(number, ...) Call(number, (Argument[kArguments]){__VA_ARGS__})
-
 static const int64_t kMostCreditNs = 5000000; /* For a sleep that lasted too long. */
 static const int64_t kSliceNs = 200000000;    /* A sleeper sees so soon that its cost was taken away. */
 
@@ -29,12 +27,12 @@ static void CountProcess(void) {
 }
 
 static struct csnake_activity* Map(const char* path) {
-  const long file = KERNEL(SYS_openat, {AT_FDCWD}, {(long)path}, {O_RDWR | O_CLOEXEC});
+  const long file = KERNEL(SYS_openat, AT_FDCWD, (long)path, O_RDWR | O_CLOEXEC);
   if (file < 0) return NULL;
   Argument mapped = {-1};
-  if (KERNEL(SYS_lseek, {file}, {0}, {SEEK_END}) == (long)sizeof *page)
-    mapped.number = KERNEL(SYS_mmap, {0}, {sizeof *page}, {PROT_READ | PROT_WRITE}, {MAP_SHARED}, {file});
-  KERNEL(SYS_close, {file});
+  if (KERNEL(SYS_lseek, file, 0, SEEK_END) == (long)sizeof *page)
+    mapped.number = KERNEL(SYS_mmap, 0, sizeof *page, PROT_READ | PROT_WRITE, MAP_SHARED, file);
+  KERNEL(SYS_close, file);
   return mapped.number == -1 ? NULL : mapped.pointer;
 }
 
@@ -112,7 +110,7 @@ void CountMessages(int direction, size_t calls, size_t bytes) {
 
 static struct stat StatusOf(int file) {
   struct stat status = {0};
-  KERNEL(SYS_fstat, {file}, {(long)&status});
+  KERNEL(SYS_fstat, file, (long)&status);
   return status;
 }
 
@@ -125,8 +123,8 @@ void Synced(int file) {
 }
 
 static void UseDisk(int file, const struct stat* status, int activity, struct csnake_disk_range range, int64_t beyond) {
-  const long flags = KERNEL(SYS_fcntl, {file}, {F_GETFL});
-  if (range.offset < 0) range.offset = KERNEL(SYS_lseek, {file}, {0}, {SEEK_CUR}) + beyond - range.bytes;
+  const long flags = KERNEL(SYS_fcntl, file, F_GETFL);
+  if (range.offset < 0) range.offset = KERNEL(SYS_lseek, file, 0, SEEK_CUR) + beyond - range.bytes;
   if (range.offset < 0) range.offset = 0;
   range.file = status->st_ino;
   range.file_bytes = status->st_size;

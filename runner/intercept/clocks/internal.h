@@ -42,6 +42,10 @@ typedef union Argument {
 } Argument;
 /* A system call as it is. */
 long Call(long number, const Argument* a);
+#define KERNEL(number, ...) KernelCall(number, (const long[kArguments]){__VA_ARGS__})
+static inline long KernelCall(long number, const long* a) {
+  return Call(number, (const Argument[kArguments]){{a[0]}, {a[1]}, {a[2]}, {a[3]}, {a[4]}, {a[5]}});
+}
 
 /* The C library's clock_gettime. */
 int ReadClock(clockid_t clock, struct timespec* now);

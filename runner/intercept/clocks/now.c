@@ -8,6 +8,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "runner/intercept/go/starts.h"
 #include "wait.h"
 
 /* Asking the kernel for a thread's processor time is a system call. So real time stands in for it over short steps, up
@@ -75,7 +76,8 @@ static void KeepAioThreads(void) {
 }
 
 /* Later the program may have emptied its environment. */
-__attribute__((constructor)) static void Start(void) {
+__attribute__((constructor)) static void Start(int count, char** arguments) {
+  (void)count;
   const int error = errno;
   ResolveAll();
   if (Clock()) {
@@ -83,6 +85,8 @@ __attribute__((constructor)) static void Start(void) {
     InstallWakeHandler();
     KeepAioThreads();
     NowNs();
+    if (Slot() >= 0) __atomic_store_n(&the_clock->slot[Slot()].go_read_ns, 0, __ATOMIC_SEQ_CST); /* It outlives exec. */
+    ServeGo(arguments);
   }
   errno = error;
 }
@@ -162,7 +166,7 @@ static void CopyText(const char* text, char* room, size_t bytes) {
   for (size_t i = 0; text && text[i] && i + 1 < bytes; ++i) room[i] = text[i];
 }
 
-void Refuse(int reason, const char* detail) {
+static void Tell(int reason, const char* detail, uint32_t port, int32_t process) {
   int32_t none = 0;
   if (!Clock() ||
       !__atomic_compare_exchange_n(&the_clock->refuser, &none, ProcessId(), 0, __ATOMIC_SEQ_CST, __ATOMIC_RELAXED))
@@ -172,6 +176,14 @@ void Refuse(int reason, const char* detail) {
          sizeof the_clock->refuser_program - 1);
   CopyText(getenv(CSNAKE_ENV_PART), the_clock->refuser_part, sizeof the_clock->refuser_part);
   CopyText(detail, the_clock->refusal_detail, sizeof the_clock->refusal_detail);
+  the_clock->refused_port = port;
+  the_clock->refused_process = process;
   __atomic_store_n(&the_clock->refusal, reason, __ATOMIC_RELEASE);
   errno = error;
+}
+
+void Refuse(int reason, const char* detail) { Tell(reason, detail, 0, 0); }
+
+void RefusePeer(const char* address, uint32_t port, int32_t process) {
+  Tell(CSNAKE_TALKS_TO_OUTSIDE, address, port, process);
 }

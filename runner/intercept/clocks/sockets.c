@@ -159,7 +159,7 @@ static void CheckInternetPeer(int file, const Address* to) {
   const int family = to->any.sa_family;
   inet_ntop(family, family == AF_INET ? (const void*)&to->four.sin_addr : &to->six.sin6_addr, host, sizeof host);
   (void)snprintf(text, sizeof text, "port %d of %s", PortOf(to), host);
-  Refuse(CSNAKE_TALKS_TO_OUTSIDE, text);
+  RefusePeer(text, IsThisMachine(&own, to) ? PortOf(to) : 0, 0);
 }
 
 static void CheckLocalPeer(int file, const Address* to, socklen_t bytes) {
@@ -173,7 +173,7 @@ static void CheckLocalPeer(int file, const Address* to, socklen_t bytes) {
   const int is_abstract = to->local.sun_path[0] == '\0';
   (void)snprintf(text, sizeof text, "the socket %.*s", (int)(bytes - offsetof(struct sockaddr_un, sun_path)) - is_abstract,
                  to->local.sun_path + is_abstract);
-  Refuse(CSNAKE_TALKS_TO_OUTSIDE, text);
+  RefusePeer(text, 0, peer.pid);
 }
 
 /* The relay lets a connect across a cut wait at another port, and ends that wait without a timer of the kernel. */

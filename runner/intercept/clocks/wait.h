@@ -15,11 +15,6 @@
 
 #pragma GCC visibility push(hidden)
 
-#define KERNEL(number, ...) KernelCall(number, (const long[kArguments]){__VA_ARGS__})
-static inline long KernelCall(long number, const long* a) {
-  return Call(number, (const Argument[kArguments]){{a[0]}, {a[1]}, {a[2]}, {a[3]}, {a[4]}, {a[5]}});
-}
-
 /* now.c */
 
 /* NULL in a process that has no simulated clock. All functions then behave as those of the C library. */
@@ -39,6 +34,8 @@ void NoteWaited(void);
 int64_t DeadlineNs(clockid_t clock, struct timespec end);
 /* Tells the keeper why this process cannot follow. `detail` may be NULL. */
 void Refuse(int reason, const char* detail);
+/* The same for a peer that seems to be outside the system: one at a port of this machine, or a process. The other is 0. */
+void RefusePeer(const char* address, uint32_t port, int32_t process);
 
 /* wait.c */
 

@@ -83,7 +83,8 @@ bool NamesVdsoClock(std::string_view data) {
 std::set<std::string_view> ClocksIn(const std::string& path) {
   std::set<std::string_view> clocks;
   const auto file = store::ReadElf(path);
-  if (!file) return clocks;
+  // Go's runtime takes its timeouts from the vDSO that it is given, and uses the cycle counter only for profiles.
+  if (!file || file->HasSection(".go.buildinfo")) return clocks;
   bool asks_kernel = false, has_sanitizer = false;  // The runtime of a sanitizer asks the kernel for everything.
   for (const auto& [type, is_code, bytes] : file->segments) {
     if (type != PT_LOAD) continue;

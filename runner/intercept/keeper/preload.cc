@@ -14,6 +14,8 @@
 #include <vector>
 
 #include "runner/intercept/activity/page.h"
+#include "runner/intercept/go/image.h"
+#include "runner/intercept/skew/page.h"
 #include "runner/intercept/trace/page.h"
 #include "runner/process/process_tree.h"
 #include "store/programs/elf_file.h"
@@ -51,11 +53,6 @@ bool GainsPrivileges(const std::string& program) {
          getxattr(program.c_str(), "security.capability", nullptr, 0) > 0;
 }
 
-bool IsWrittenInGo(const std::string& program) {
-  const auto file = store::ReadElf(program);
-  return file && file->HasSection(".go.buildinfo");
-}
-
 }  // namespace
 
 Result<std::string> FindLibrary(std::string_view name, std::string_view needs, const std::string& directory) {
@@ -68,6 +65,7 @@ Result<std::string> FindLibrary(std::string_view name, std::string_view needs, c
   const bool is_hidden = geteuid() == 0 && !IsOpenToAll(library);  // A process of root may become another user.
   if (CanPreload(library) && !is_hidden) return library.string();
   const fs::path link = fs::weakly_canonical(directory, error) / name;
+  if (CanPreload(link) && !IsNoExec(link) && fs::exists(link, error)) return link.string();
   if (!is_hidden)
     fs::create_symlink(library, link, error);
   else if (fs::copy_file(library, link, error))
@@ -87,7 +85,8 @@ void Preload(const std::string& library, Command& command) {
   const size_t clocks = all.find("libcsnake_");
   const size_t before = clocks == std::string::npos ? clocks : all.find_last_of("=: ", clocks);
   if (before != std::string::npos &&
-      (library.ends_with(CSNAKE_ACTIVITY_LIBRARY) || library.ends_with(CSNAKE_TRACE_LIBRARY)))
+      (library.ends_with(CSNAKE_ACTIVITY_LIBRARY) || library.ends_with(CSNAKE_TRACE_LIBRARY) ||
+       library.ends_with(CSNAKE_SKEW_LIBRARY)))
     all.insert(before + 1, library + ":");
   else
     all += (all == kPreload ? "" : ":") + library;
@@ -100,6 +99,24 @@ void Preload(const std::string& library, Command& command) {
   SetVariable(command.environment,
               fmt::format("{}verify_asan_link_order=0{}", kAsan,
                           options == command.environment.end() ? "" : ":" + options->substr(kAsan.size())));
+}
+
+Result<ClockLibrary> ClockLibrary::Find(std::string_view name, std::string_view needs, const std::string& directory) {
+  ClockLibrary library;
+  auto path = FindLibrary(name, needs, directory);
+  if (!path) return std::unexpected(path.error());
+  library.path_ = *std::move(path);
+#ifdef __x86_64__
+  auto vdso = FindLibrary(CSNAKE_VDSO_LIBRARY, needs, directory);
+  if (!vdso) return std::unexpected(vdso.error());
+  library.vdso_ = *std::move(vdso);
+#endif
+  return library;
+}
+
+void ClockLibrary::GiveTo(Command& command) const {
+  Preload(path_, command);
+  if (!vdso_.empty()) SetVariable(command.environment, CSNAKE_ENV_VDSO "=" + vdso_);
 }
 
 // Empty for a program that can load the library, and for a file that cannot be read.
@@ -121,8 +138,9 @@ std::string WhyNotLoaded(pid_t pid, const std::string& program, std::string_view
                                   : fmt::format("LD_PRELOAD or {} was taken out of its environment", variable);
 }
 
-std::string WhyPastTheLibrary(const std::string& program) {
-  return IsWrittenInGo(program) ? "it is written in Go, which does not use the C library's clocks" : "";
+bool IsWrittenInGo(const std::string& program) {
+  const auto file = store::ReadElf(program);
+  return file && file->HasSection(".go.buildinfo");
 }
 
 std::string KeepsRealTime(const std::string& program, const std::string& root, const std::string& reason,

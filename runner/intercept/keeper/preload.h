@@ -18,11 +18,21 @@ model::Result<std::string> FindLibrary(std::string_view name, std::string_view n
 // Keeps the libraries that `command` preloads already.
 void Preload(const std::string& library, Command& command);
 
+// A library that replaces clocks, with the vDSO that it gives to Go programs (runner/intercept/go/).
+class ClockLibrary {
+ public:
+  // As FindLibrary().
+  static model::Result<ClockLibrary> Find(std::string_view name, std::string_view needs, const std::string& directory);
+  void GiveTo(Command& command) const;
+
+ private:
+  std::string path_, vdso_;
+};
+
 // These give clauses, such as "it is linked statically". `variable` is the one that the library reads.
 std::string WhyNotLoaded(pid_t pid, const std::string& program, std::string_view library, std::string_view variable);
-// These two are empty for most programs.
-std::string WhatItsFileForbids(const std::string& program);
-std::string WhyPastTheLibrary(const std::string& program);
+std::string WhatItsFileForbids(const std::string& program);  // Empty for most programs.
+bool IsWrittenInGo(const std::string& program);
 
 // "bin/server keeps real time, because ...". A program under `root` is named from there. `part` is the one
 // of the soak that has started it, as "the setup of server a".

@@ -6,8 +6,11 @@
 #include <sys/syscall.h>
 #include <sys/uio.h>
 
+#include <algorithm>
 #include <array>
 #include <bit>
+#include <cerrno>
+#include <cstdlib>
 #include <ctime>
 #include <fstream>
 #include <optional>
@@ -117,17 +120,25 @@ bool HasTimeout(const SystemThread& thread, uint64_t file, int option) {
          (length.tv_sec > 0 || length.tv_usec > 0) && !AwaitsRelay(thread);
 }
 
-}  // namespace
-
-// "NUMBER 0xFIRST 0xSECOND ...", or "running".
-RawWait RawWaitOf(const SystemThread& thread) {
-  std::ifstream text(fmt::format("/proc/{}/task/{}/syscall", thread.process, thread.id));
+struct Blocked {
   int64_t number = -1;
-  Arguments arguments{};
-  text >> number >> std::hex;
-  for (uint64_t& argument : arguments) text >> argument;
+  Arguments arguments = {};
+};
+
+Blocked BlockedIn(const std::string& text) {
+  Blocked call;
+  char* at = nullptr;
+  const int64_t number = std::strtoll(text.c_str(), &at, 10);
+  if (at == text.c_str()) return call;
+  call.number = number;
+  for (uint64_t& argument : call.arguments) argument = std::strtoull(at, &at, 16);
+  return call;
+}
+
+RawWait KindOf(const SystemThread& thread, const Blocked& blocked) {
+  const auto& [number, arguments] = blocked;
   for (const Call& call : kCalls) {
-    if (!text || call.number != number) continue;
+    if (call.number != number) continue;
     const uint64_t argument = arguments[call.place];
     if (call.limit == Limit::kToReceive || call.limit == Limit::kToSend) {
       if (HasTimeout(thread, argument, call.limit == Limit::kToSend ? SO_SNDTIMEO : SO_RCVTIMEO))
@@ -140,7 +151,31 @@ RawWait RawWaitOf(const SystemThread& thread) {
   return RawWait::kEndless;
 }
 
+}  // namespace
+
+RawWait RawWaitOf(SystemThread& thread) { return KindOf(thread, BlockedIn(SystemThreads::CallOf(thread))); }
+
+// The runtime waits in these calls alone, and each time for a length.
+GoWait GoWaitOf(SystemThread& thread) {
+  constexpr int64_t kMillisecond = 1'000'000, kSecond = 1'000'000'000;
+  const std::string text = SystemThreads::CallOf(thread);
+  if (text.empty())
+    return {.other = SystemThreads::Ask(thread) == Doing::kSleeps ? RawWait::kHidden : RawWait::kEndless};
+  const Blocked blocked = BlockedIn(text);
+  const auto& [number, arguments] = blocked;
+  if (number < 0 || number == SYS_restart_syscall) return {.is_unknown = true};
+  if (number == SYS_epoll_pwait) return {.length_ns = std::max(0, static_cast<int32_t>(arguments[3])) * kMillisecond};
+  if (number != SYS_nanosleep && (number != SYS_futex || static_cast<int>(arguments[1]) != FUTEX_WAIT_PRIVATE))
+    return {.other = KindOf(thread, blocked)};
+  const uint64_t address = arguments[number == SYS_futex ? 3 : 0];
+  if (address == 0) return {};
+  const std::optional<timespec> length = TimeAt(thread.id, address);
+  if (!length) return {.other = errno == ESRCH ? RawWait::kEndless : RawWait::kHidden};
+  return {.length_ns = (std::min<int64_t>(length->tv_sec, kYearSeconds) * kSecond) + length->tv_nsec};
+}
+
 std::string_view WhyReal(RawWait wait) {
+  if (wait == RawWait::kHidden) return "it is written in Go, and csnake may not inspect it; run both as one user";
   if (wait == RawWait::kTimedSocket)
     return "it waits on a socket with a timeout through stdio, or by a system call of its own";
   return wait == RawWait::kTimed ? "it waits for a time by a system call of its own, or for a name server" : "";

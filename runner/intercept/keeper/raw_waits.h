@@ -18,9 +18,18 @@ enum class RawWait : uint8_t {
   kDescriptors,  // It has no time-out, but one of its descriptors may be a timer.
   kTimed,
   kTimedSocket,
+  kHidden,  // Of a thread of Go, whose timeouts only /proc could tell.
 };
 
-RawWait RawWaitOf(const SystemThread& thread);
+RawWait RawWaitOf(SystemThread& thread);
+
+// The wait of a thread of Go. At most one field is set.
+struct GoWait {
+  int64_t length_ns = 0;              // It is a wait of Go's runtime with this timeout.
+  bool is_unknown = false;            // It has ended, or the kernel has resumed it after a stop.
+  RawWait other = RawWait::kEndless;  // The program has made the call itself.
+};
+GoWait GoWaitOf(SystemThread& thread);
 
 // As a clause for KeepsRealTime() (preload.h); empty for a wait without a time-out.
 std::string_view WhyReal(RawWait wait);

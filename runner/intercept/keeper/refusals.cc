@@ -11,6 +11,7 @@
 #include <system_error>
 
 #include "instrument/hooks/clocks/simulated.h"
+#include "runner/intercept/go/image.h"
 #include "runner/intercept/keeper/preload.h"
 #include "runner/process/process_tree.h"
 
@@ -72,7 +73,9 @@ bool HasRealTimer(pid_t process) {
 std::string RefusalIn(const csnake_simulated& page, const std::string& root) {
   const int refusal = __atomic_load_n(&page.refusal, __ATOMIC_ACQUIRE);
   if (refusal == 0) return "";
-  return KeepsRealTime(TextIn(page.refuser_program), root, ReasonFor(refusal, TextIn(page.refusal_detail)),
+  const std::string detail = TextIn(page.refusal_detail);
+  return KeepsRealTime(TextIn(page.refuser_program), root,
+                       ReasonFor(refusal, detail.empty() ? fmt::format("port {}", page.refused_port) : detail),
                        TextIn(page.refuser_part));
 }
 
@@ -86,7 +89,10 @@ std::string RefusalOf(pid_t process, bool has_slot, const std::string& file, con
   text << in.rdbuf();
   const std::string_view map = text.view();
   if (map.empty() || program.empty()) return "";
-  std::string reason = WhyPastTheLibrary(program);
+  std::string reason;
+  if (!map.contains(CSNAKE_VDSO_LIBRARY) && IsWrittenInGo(program) &&
+      (map.contains(file) || !WhatItsFileForbids(program).empty()))
+    reason = "CSnake could not replace the clock of this Go program; start it from a shell, and allow ptrace";
   if (const std::string own = NamespaceOf(std::to_string(process)); !own.empty() && own != NamespaceOf("self"))
     reason = "it has a process namespace of its own";
   if (map.contains("[io_uring]")) reason = kUsesRing;
@@ -106,7 +112,7 @@ std::string RefusalAmong(SystemThreads& threads, const std::string& file, const 
     const std::string program = ProgramOf(id);
     const bool sleeps = SystemThreads::Ask(thread) == Doing::kSleeps;
     if (thread.IsSupervisor()) continue;
-    if (!sleeps && WhatItsFileForbids(program).empty() && WhyPastTheLibrary(program).empty()) continue;
+    if (!sleeps && (WhatItsFileForbids(program).empty() || IsWrittenInGo(program))) continue;
     if (std::string refusal = RefusalOf(id, true, file, root); !refusal.empty()) return refusal;
   }
   return "";

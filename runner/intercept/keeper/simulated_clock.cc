@@ -25,6 +25,7 @@
 
 #include "instrument/hooks/clocks/simulated.h"
 #include "runner/intercept/keeper/core.h"
+#include "runner/intercept/keeper/go_threads.h"
 #include "runner/intercept/keeper/packets.h"
 #include "runner/intercept/keeper/paused_listeners.h"
 #include "runner/intercept/keeper/preload.h"
@@ -97,7 +98,7 @@ enum class Hold : uint8_t { kNothing, kWork, kDisk, kNetwork };
 
 class Keeper final : public SimulatedClock, public std::enable_shared_from_this<Keeper> {
  public:
-  Keeper(std::string file, std::string library, std::string root, Page page, SystemThreads threads)
+  Keeper(std::string file, ClockLibrary library, std::string root, Page page, SystemThreads threads)
       : file_(std::move(file)),
         library_(std::move(library)),
         root_(std::move(root)),
@@ -115,7 +116,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
   }
 
   void GiveTo(Command& command) override {
-    Preload(library_, command);
+    library_.GiveTo(command);
     SetVariable(command.environment, CSNAKE_ENV_SIMULATED "=" + file_);
     command.clock = shared_from_this();
   }
@@ -136,13 +137,13 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     NoteTicks();
     Mark();
     for (int64_t now_ns = NowNs(); now_ns < end_ns; now_ns = NowNs()) {
-      const int64_t next_ns = WakeDue(now_ns);
+      WakeDue(now_ns);
       const bool has_yielded = Yield();
       const bool any_active = csnake_any_active(page_.get()) != 0;
       if (has_yielded && NowNs() != now_ns) {
         LookIfLong(NowNs() - mark_.simulated_ns);
       } else if (!any_active) {
-        Jump(now_ns, std::min(next_ns + kSlackNs, end_ns), has_yielded);
+        Jump(now_ns, std::clamp(Load(page_->next_ns) + kSlackNs, now_ns, end_ns), has_yielded);
       } else if (!has_yielded || Pace(AskActive()) != Hold::kNothing) {
         Sleep(true);
         LookIfLong(0);
@@ -153,6 +154,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
   }
 
   std::string Refusal() const override {
+    ExcuseGoPeer(*page_, threads_);
     // A server without the library has not noted its ports, so its clients take it for an outsider.
     if (Load(page_->refusal) == CSNAKE_TALKS_TO_OUTSIDE)
       if (std::string peer = refusal_.empty() ? RefusalAmong(threads_, file_, root_) : refusal_; !peer.empty())
@@ -197,6 +199,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     Store(page_->slot[slot].charged_ns, 0);
     Store(page_->slot[slot].interval_ns, 0);
     Store(page_->slot[slot].waits, 0);
+    Store(page_->slot[slot].go_read_ns, 0);
     Store(page_->slot[slot].thread, 0);
   }
 
@@ -232,8 +235,8 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     return next_ns > 0 ? next_ns : kNever;
   }
 
-  // Returns the next deadline. A thread that notes another meanwhile has moved the clock, so no jump follows from this.
-  int64_t WakeDue(int64_t now_ns) {
+  // It also notes the next deadline. A thread that sets another meanwhile has moved the clock, so no jump follows from this.
+  void WakeDue(int64_t now_ns) {
     int64_t next_ns = kNever;
     for (uint32_t slot = 0, used = SlotsUsed(); slot < used; ++slot) {
       const int64_t deadline_ns = std::atomic_ref(page_->deadline_ns[slot]).load(std::memory_order_relaxed);
@@ -242,11 +245,12 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
       const SystemThread* const owner = OwnerOf(slot);
       if (owner != nullptr && Load(page_->slot[slot].thread) < 0)
         next_ns = std::min(next_ns, Ring(slot, *owner, deadline_ns, now_ns));
+      else if (owner != nullptr && WaitsInGo(*page_, slot) && Replace(page_->deadline_ns[slot], deadline_ns, 0))
+        WakeGoThread(*page_, slot, *owner);
       else if (owner != nullptr)
         Signal(slot, *owner, deadline_ns, CSNAKE_WOKEN);
     }
     std::atomic_ref(page_->next_ns).store(next_ns, std::memory_order_relaxed);
-    return next_ns;
   }
 
   // Until the last active thread begins to wait, a deadline is due, or the patience since the mark is over.
@@ -293,27 +297,42 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
         hold = Hold::kDisk;
         continue;
       }
+      if (WaitsInGo(*page_, slot)) {
+        if (const auto why = WhyReal(NoteGoWait(*page_, slot, *thread, doing)); !why.empty())
+          Refuse(*thread, std::string(why));
+        continue;
+      }
       const int64_t state = Load(page_->deadline_ns[slot]);
       // Mostly it waits for the mutex of its condition, and will never say so. So it is asked again after a yield.
       if (doing == Doing::kSleeps && state == CSNAKE_WOKEN) {
         Signal(slot, *thread, state, CSNAKE_WOKEN_TWICE);
         continue;
       }
-      if (doing == Doing::kSleeps && Load(page_->slot[slot].waits) == 0) RefuseIfReal(*thread);
+      // A wait in real time does harm only if the clock jumps meanwhile. The relay answers a name look-up before that.
+      if (doing == Doing::kSleeps && Load(page_->slot[slot].waits) == 0 && WaitsInRealTime(*thread))
+        unchecked_ns_ = kNever, raw_waits_ns_ = 0;
       csnake_clear_bit(page_->active, slot);
     }
     return hold;
   }
 
-  // The thread is outside the library's waits. One that has moved the clock meanwhile may have begun such a wait, and
-  // one that stands may be at the end of a call that did not sleep.
-  void RefuseIfReal(SystemThread& thread) {
-    if (!refusal_.empty() || thread.IsSupervisor()) return;
-    const int64_t now_ns = NowNs();
+  // The thread is outside the library's waits.
+  RawWait LookAtWait(SystemThread& thread) {
+    if (!refusal_.empty() || thread.IsSupervisor()) return RawWait::kEndless;
     const RawWait wait = RawWaitOf(thread);
     if (SystemThread* const process = threads_.Find(thread.process); process && wait == RawWait::kDescriptors)
-      process->check_ns = std::min(process->check_ns, now_ns + kSecond);
+      process->check_ns = std::min(process->check_ns, NowNs() + kSecond);
+    return wait;
+  }
+  bool WaitsInRealTime(SystemThread& thread) { return !WhyReal(LookAtWait(thread)).empty(); }
+
+  // A thread that has moved the clock meanwhile may have begun a wait of the library, and one that stands may be at the end
+  // of a call that did not sleep. Go's runtime sleeps for a moment in a thread that has not read the clock yet.
+  void RefuseIfReal(SystemThread& thread) {
+    const int64_t now_ns = NowNs();
+    const RawWait wait = LookAtWait(thread);
     if (WhyReal(wait).empty() || SystemThreads::Ask(thread) != Doing::kSleeps) return;
+    if (IsGoProcess(*page_, thread.process) && WhyReal(GoWaitOf(thread).other).empty()) return;
     if (const int slot = csnake_find_slot(page_.get(), thread.id);
         NowNs() != now_ns || (slot >= 0 && Load(page_->slot[slot].waits) != 0))
       return;
@@ -327,7 +346,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     raw_waits_ns_ = NowNs();
     std::vector<pid_t> in_library;
     for (const csnake_clock_slot& slot : std::span(page_->slot, SlotsUsed()))
-      if (Load(slot.waits) != 0) in_library.push_back(Load(slot.thread));
+      if (Load(slot.waits) != 0 || Load(slot.go_read_ns) != 0) in_library.push_back(Load(slot.thread));
     std::ranges::sort(in_library);
     for (auto& [id, thread] : threads_.all())
       if (!std::ranges::binary_search(in_library, id)) RefuseIfReal(thread);
@@ -410,6 +429,8 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
   // While the keeper is preempted, a thread that it has still to ask may wake one that it has asked.
   Hold Check(int64_t now_ns) {
     CallObservers();
+    if (!has_outsider_) ExcuseGoPeer(*page_, threads_);
+    has_outsider_ = Load(page_->refusal) != 0;
     loopback_.Flush();
     for (int checks = 1;; ++checks) {
       const int64_t preemptions = Preemptions();
@@ -508,7 +529,9 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     if (refusal_.empty()) refusal_ = KeepsRealTime(ProgramOf(thread.process), root_, reason, PartOf(thread.process));
   }
 
-  const std::string file_, library_, root_;
+  const std::string file_;
+  const ClockLibrary library_;
+  const std::string root_;
   const Page page_;
   const Core core_;
   const Loopback loopback_;
@@ -532,7 +555,8 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
   int64_t jumped_ns_ = 0;
   uint32_t turn_ = 0;
   pid_t last_runner_ = 0;
-  bool has_lost_ = false;  // A slot may be that of a thread which has ended.
+  bool has_outsider_ = false;  // A refusal stands that no Go program explains.
+  bool has_lost_ = false;      // A slot may be that of a thread which has ended.
   ClockUse use_;
   std::string refusal_;
 };
@@ -540,7 +564,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
 }  // namespace
 
 Result<std::shared_ptr<SimulatedClock>> SimulatedClock::Make(const std::string& directory, const std::string& root) {
-  auto library = FindLibrary(CSNAKE_SIMULATED_LIBRARY, "simulated time needs", directory);
+  auto library = ClockLibrary::Find(CSNAKE_SIMULATED_LIBRARY, "simulated time needs", directory);
   if (!library) return std::unexpected(library.error());
   RaiseFileLimit();
   auto threads = SystemThreads::Make();

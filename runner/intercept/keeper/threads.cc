@@ -162,6 +162,12 @@ int64_t SystemThreads::ProcessorNs(SystemThread& thread) {
   return thread.time ? NumberIn(thread.time) : NumberIn(Open(thread, "schedstat"));
 }
 
+std::string SystemThreads::CallOf(SystemThread& thread) {
+  std::array<char, 192> room{};
+  if (!thread.call && HasFilesToSpare()) thread.call = Open(thread, "syscall");
+  return std::string(thread.call ? Read(thread.call, room) : Read(Open(thread, "syscall"), room));
+}
+
 // "procs_blocked 2".
 bool SystemThreads::MayAwaitDisk() {
   std::ifstream in("/proc/stat");

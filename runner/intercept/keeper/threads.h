@@ -26,6 +26,7 @@ struct SystemThread {
   Descriptor state;
   Descriptor place = {};  // Where in the kernel it sleeps, which is quicker to read.
   Descriptor time = {};   // Its processor time, once that was asked for.
+  Descriptor call = {};   // The same of its system call.
   std::string name = {};  // Of the first thread of a process: as of the last Ask().
   // These are the keeper's.
   std::string checked_name = {};
@@ -57,6 +58,8 @@ class SystemThreads {
 
   static Doing Ask(SystemThread& thread);
   static int64_t ProcessorNs(SystemThread& thread);
+  // "NUMBER 0xFIRST 0xSECOND ...", or "running". Empty where the kernel hides it.
+  static std::string CallOf(SystemThread& thread);
   static bool MayAwaitDisk();  // Whether any thread of the machine does. It costs as much as asking some dozen.
 
  private:

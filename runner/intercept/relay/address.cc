@@ -3,6 +3,10 @@
 #include <netinet/tcp.h>
 
 #include <bit>
+#include <cstdlib>
+#include <fstream>
+#include <sstream>
+#include <string>
 
 #include "runner/intercept/relay/loop.h"
 
@@ -23,6 +27,21 @@ Address Address::Of(int file) {
 
 Host Address::host() const {
   return family() == AF_INET ? OfFour(four.sin_addr.s_addr) : std::bit_cast<Host>(six.sin6_addr);
+}
+
+Address Address::OfFourHost(int family, uint32_t host, uint16_t port) {
+  Address address;
+  address.any.sa_family = static_cast<sa_family_t>(family);
+  address.four.sin_port = port;
+  if (family == AF_INET)
+    address.four.sin_addr.s_addr = htonl(host);
+  else
+    address.six.sin6_addr = std::bit_cast<in6_addr>(OfFour(htonl(host)));
+  return address;
+}
+
+std::optional<uint32_t> Address::FourHost() const {
+  return IsFour(host()) ? std::optional(ntohl(host()[3])) : std::nullopt;
 }
 
 Address Address::WithoutPort() const {
@@ -71,6 +90,25 @@ int TcpStateOf(int file) {
   socklen_t bytes = sizeof state;
   getsockopt(file, IPPROTO_TCP, TCP_INFO, &state, &bytes);
   return state;
+}
+
+// A line is "0: 0100007F:1F90 0100007F:C350 STATE SENT:RECEIVED TIMER:WHEN RESENT UID PROBES INODE ...".
+SocketsByPorts ReadTcpSockets() {
+  const auto port_in = [](const std::string& address) {
+    return htons(static_cast<uint16_t>(std::strtoul(address.c_str() + address.find(':') + 1, nullptr, 16)));
+  };
+  SocketsByPorts sockets;
+  for (const char* path : {"/proc/self/net/tcp", "/proc/self/net/tcp6"}) {
+    std::ifstream table(path);
+    for (std::string line; std::getline(table, line);) {
+      std::istringstream fields(line);
+      std::string other, own, peer;
+      ino_t inode = 0;
+      fields >> other >> own >> peer >> other >> other >> other >> other >> other >> other >> inode;
+      if (fields && inode != 0) sockets.emplace(std::pair(port_in(own), port_in(peer)), inode);
+    }
+  }
+  return sockets;
 }
 
 }  // namespace csnake::relay

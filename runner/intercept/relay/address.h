@@ -6,6 +6,9 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
+#include <optional>
+#include <utility>
 
 namespace csnake::relay {
 
@@ -13,11 +16,13 @@ using Host = std::array<uint32_t, 4>;  // As in IPv6, which has a place for the 
 
 union Address {
   static Address Of(int file);
+  static Address OfFourHost(int family, uint32_t host, uint16_t port);
 
   int family() const { return any.sa_family; }
   socklen_t size() const { return family() == AF_INET ? sizeof four : sizeof six; }
   uint16_t port() const { return four.sin_port; }  // In the network's byte order.
   Host host() const;
+  std::optional<uint32_t> FourHost() const;  // In this machine's byte order; absent unless it is one of IPv4.
   Address WithoutPort() const;
   Address AsDestination() const;  // The kernel takes "any host" for loopback.
   bool IsOfThisMachine() const;
@@ -33,5 +38,10 @@ union Address {
 void SetOption(int file, int level, int name, int value);
 int OptionOf(int file, int level, int name);  // -1: this socket has no such option.
 int TcpStateOf(int file);
+
+// The inodes of the TCP sockets in the relay's network, by their own port and their peer's, in the network's byte order. One
+// end may be a socket of IPv6 whose address is one of IPv4, so the ports stand for the addresses. Cost: a millisecond or more.
+using SocketsByPorts = std::multimap<std::pair<uint16_t, uint16_t>, ino_t>;
+SocketsByPorts ReadTcpSockets();
 
 }  // namespace csnake::relay

@@ -1,10 +1,10 @@
 #include "runner/intercept/relay/bypasses.h"
 
 #include <algorithm>
-#include <fstream>
-#include <sstream>
 #include <string_view>
 #include <utility>
+
+#include "runner/intercept/relay/address.h"
 
 namespace csnake::relay {
 namespace {
@@ -36,22 +36,11 @@ std::map<ino_t, Bypasses::Socket> Bypasses::Survey() {
   return open;
 }
 
-// One end of a relayed connection is the relay's. One end may be a socket of IPv6 whose address is one of IPv4, so the
-// ports stand for the addresses.
+// One end of a relayed connection is the relay's.
 void Bypasses::FindDirectStreams(const std::map<ino_t, Socket>& open) const {
-  std::map<std::pair<std::string, std::string>, Node*> ends;
-  for (const char* path : {"/proc/self/net/tcp", "/proc/self/net/tcp6"}) {
-    std::ifstream table(path);
-    // "0: 0100007F:1F90 0100007F:C350 STATE SENT:RECEIVED TIMER:WHEN RESENT UID PROBES INODE ..."
-    for (std::string line; std::getline(table, line);) {
-      std::istringstream fields(line);
-      std::string other, own, peer;
-      ino_t inode = 0;
-      fields >> other >> own >> peer >> other >> other >> other >> other >> other >> other >> inode;
-      if (const auto found = open.find(inode); fields && found != open.end())
-        ends[{own.substr(own.find(':')), peer.substr(peer.find(':'))}] = found->second.node;
-    }
-  }
+  std::map<std::pair<uint16_t, uint16_t>, Node*> ends;
+  for (const auto& [ports, inode] : ReadTcpSockets())
+    if (const auto found = open.find(inode); found != open.end()) ends[ports] = found->second.node;
   for (const auto& [ports, node] : ends)
     if (const auto peer = ends.find({ports.second, ports.first}); peer != ends.end() && peer->second != node)
       Link{node, peer->second}.Note(kDirectStream);

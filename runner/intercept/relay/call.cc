@@ -12,6 +12,7 @@
 #include <climits>
 #include <cstdlib>
 #include <cstring>
+#include <sstream>
 #include <string>
 
 #include "runner/intercept/relay/loop.h"
@@ -72,14 +73,7 @@ void AddFamily(pid_t process, std::set<pid_t>& processes) {
 
 // Calls `visit` with the process, the descriptor and the inode of each open socket.
 void ForEachSocket(const Caller& caller, const auto& visit) {
-  ucred supervisor{};
-  socklen_t bytes = sizeof supervisor;
-  getsockopt(*caller.line, SOL_SOCKET, SO_PEERCRED, &supervisor, &bytes);
-  std::set<pid_t> processes;
-  AddFamily(supervisor.pid, processes);
-  for (const auto& [process, memory] : caller.memories)
-    AddFamily(process, processes);  // Not every kernel lists children.
-  for (const pid_t process : processes)
+  for (const pid_t process : caller.Processes())
     ForEachIn(process, "fd", [&](const std::string& name) {
       struct stat file{};
       WithRightsOver(process, [&] { return stat(InProc(process, name).c_str(), &file); });
@@ -95,6 +89,32 @@ Descriptor CopyFrom(const Caller& caller, pid_t process, int number) {
 }
 
 }  // namespace
+
+// A line is "BEGIN-END rw-s OFFSET DEVICE INODE   PATH".
+std::vector<Mapping> SharedMappingsOf(pid_t process) {
+  std::vector<Mapping> mappings;
+  std::istringstream map(TextOf(process, "maps"));
+  for (std::string line; std::getline(map, line);) {
+    const size_t rights = line.find(' ') + 1, path = line.find('/');
+    if (path == std::string::npos || line.at(rights + 3) != 's') continue;
+    Mapping& one = mappings.emplace_back(Mapping{.is_writable = line[rights + 1] == 'w', .path = line.substr(path)});
+    std::string other;
+    char dash = 0;
+    std::istringstream(line) >> std::hex >> one.begin >> dash >> one.end >> other >> other >> other >> std::dec >>
+        one.inode;
+  }
+  return mappings;
+}
+
+std::set<pid_t> Caller::Processes() const {
+  ucred supervisor{};
+  socklen_t bytes = sizeof supervisor;
+  getsockopt(*line, SOL_SOCKET, SO_PEERCRED, &supervisor, &bytes);
+  std::set<pid_t> processes;
+  AddFamily(supervisor.pid, processes);
+  for (const auto& [process, memory] : memories) AddFamily(process, processes);  // Not every kernel lists children.
+  return processes;
+}
 
 std::map<ino_t, std::string> Caller::Protocols() const {
   std::map<ino_t, std::string> protocols;
@@ -227,7 +247,18 @@ bool Call::IsCode(uint64_t number) const {
   return file && pread(*file, magic.data(), magic.size(), 0) > 0 && magic == ELFMAG;
 }
 
-// The file does not exist before bind(), so only its folder is resolved.
+// The file need not exist, so only its folder is resolved.
+std::string Call::Resolved(uint64_t folder, std::string name) const {
+  while (name.size() > 1 && name.ends_with('/')) name.pop_back();
+  if (name.empty()) return name;
+  if (!name.starts_with('/'))
+    name = InProc(thread(), (static_cast<int>(folder) == AT_FDCWD ? "cwd" : NameOf(folder)) + "/" + name);
+  const size_t slash = name.rfind('/');
+  char parent[PATH_MAX];
+  const auto resolve = [&] { return realpath(name.substr(0, slash + 1).c_str(), parent) != nullptr ? 0 : -1; };
+  return WithRightsOver(thread(), resolve) == 0 ? parent + name.substr(slash) : name;
+}
+
 std::string Call::UnixNameAt(uint64_t at, uint64_t length) const {
   constexpr size_t kHead = offsetof(sockaddr_un, sun_path);
   sockaddr_un address{};
@@ -236,11 +267,7 @@ std::string Call::UnixNameAt(uint64_t at, uint64_t length) const {
   std::string name(address.sun_path, bytes - kHead);
   if (name.starts_with('\0')) return name;  // An abstract name has no file.
   name.resize(strnlen(name.data(), name.size()));
-  if (!name.starts_with('/')) name = InProc(thread(), "cwd/" + name);
-  const size_t slash = name.rfind('/');
-  char folder[PATH_MAX];
-  const auto resolve = [&] { return realpath(name.substr(0, slash + 1).c_str(), folder) != nullptr ? 0 : -1; };
-  return WithRightsOver(thread(), resolve) == 0 ? folder + name.substr(slash) : name;
+  return Resolved(static_cast<uint64_t>(AT_FDCWD), std::move(name));
 }
 
 bool Call::SharesNetwork() const {

@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 #include <sys/uio.h>
 
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -19,8 +20,18 @@ namespace csnake::relay {
 inline constexpr int64_t kGoOn = INT64_MIN;      // The kernel makes the call.
 inline constexpr int64_t kNoAnswer = kGoOn + 1;  // It was given already, or comes later.
 
+// A file that a process has mapped with MAP_SHARED.
+struct Mapping {
+  uint64_t begin = 0, end = 0;
+  bool is_writable = false;
+  ino_t inode = 0;
+  std::string path;
+};
+std::vector<Mapping> SharedMappingsOf(pid_t process);
+
 // One start of a node's command, with all its descendants.
 struct Caller {
+  std::set<pid_t> Processes() const;
   // Adds the inodes of its open sockets. Cost: some 3 us for each of its descriptors.
   void ListSockets(std::set<ino_t>& inodes) const;
   // The kernel's names of their protocols, such as "TCPv6".
@@ -33,6 +44,8 @@ struct Caller {
   Node* node = nullptr;
   std::map<pid_t, Descriptor> memories = {};  // By process.
 };
+
+using OpenSockets = std::function<std::set<ino_t>()>;  // Of all nodes. The relay does not see a close.
 
 struct FilePlace {
   int64_t offset = 0;
@@ -66,12 +79,16 @@ class Call {
   std::string PathOf(uint64_t number) const;
   bool IsCode(uint64_t number) const;  // Of a regular file: it is a program or a library.
 
+  // The path at `at`, absolute and without links before its last part. `folder` is a descriptor or AT_FDCWD.
+  std::string PathAt(uint64_t folder, uint64_t at) const { return Resolved(folder, TextAt(at)); }
+
   bool SharesNetwork() const;
   // The name of a Unix socket, the same for all callers. Empty for any other address.
   std::string UnixNameAt(uint64_t at, uint64_t length) const;
 
  private:
   pid_t Process() const;
+  std::string Resolved(uint64_t folder, std::string name) const;
   bool Move(uint64_t at, void* data, size_t bytes, bool writes) const;
   struct stat Look(const char* path) const;
   bool Waits() const;

@@ -88,11 +88,11 @@ class Accesses {
         Sync(call[0]);
         break;
       case SCMP_SYS(msync):
-        AddSync(UINT64_MAX);
+        AddSync(kMappedFile);
         break;  // Its pages became dirty without a call.
       case SCMP_SYS(sync):
       case SCMP_SYS(syncfs):
-        AddSync(0);
+        AddSync(kAllFiles);
         break;
       default:
         break;
@@ -126,7 +126,8 @@ class Accesses {
     const struct stat file = call_.FileOf(number);
     if (!S_ISREG(file.st_mode) || IsSpool(call_.PathOf(number))) return;
     const FilePlace place = call_.PlaceOf(number);
-    found_.push_back({kWrite, RangeOf(file, place, (place.flags & O_APPEND) != 0 ? file.st_size : offset, bytes())});
+    found_.push_back(
+        {kWrite, RangeOf(file, place, (place.flags & O_APPEND) != 0 ? file.st_size : offset, bytes()), number});
     if ((flags & (RWF_SYNC | RWF_DSYNC)) != 0 || (place.flags & O_DSYNC) != 0) AddSync(file.st_ino);
   }
 
@@ -179,6 +180,9 @@ bool ChangesMetadata(const Call& call) {
     case SCMP_SYS(fallocate):
       return call.FileOf(call[0]).st_nlink > 0 && IsOnDisk(call.PathOf(call[0]));
     case SCMP_SYS(open):
+      return (call[1] & (O_CREAT | O_TRUNC)) != 0 && IsOnDisk(call.TextAt(call[0]));
+    case SCMP_SYS(openat):
+      return (call[2] & (O_CREAT | O_TRUNC)) != 0 && IsOnDisk(call.TextAt(call[1]));
     case SCMP_SYS(creat):
     case SCMP_SYS(truncate):
     case SCMP_SYS(rename):
@@ -188,7 +192,6 @@ bool ChangesMetadata(const Call& call) {
     case SCMP_SYS(rmdir):
       return IsOnDisk(call.TextAt(call[0]));
     case SCMP_SYS(symlink):
-    case SCMP_SYS(openat):
     case SCMP_SYS(renameat):
     case SCMP_SYS(renameat2):
     case SCMP_SYS(linkat):

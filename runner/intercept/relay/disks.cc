@@ -1,7 +1,11 @@
 #include "runner/intercept/relay/disks.h"
 
+#include <sys/syscall.h>
+
 #include <algorithm>
 #include <utility>
+
+#include "runner/intercept/relay/full_disk.h"
 
 namespace csnake::relay {
 
@@ -16,7 +20,7 @@ int64_t Disks::Charge(Node& node, const std::vector<DiskAccess>& accesses) const
   const auto& each_ns = node.settings.disk_ns;
   const int64_t now_ns = loop_.now_ns();
   int64_t done_ns = now_ns;
-  for (const auto& [work, range] : accesses) {
+  for (const auto& [work, range, descriptor] : accesses) {
     if (each_ns[work] > 0) ++node.counts().paid;
     if (work == kRead) done_ns = Larger(done_ns, csnake_disk_read(disk, range, each_ns[kRead], now_ns));
     if (work == kWrite)
@@ -27,8 +31,20 @@ int64_t Disks::Charge(Node& node, const std::vector<DiskAccess>& accesses) const
 }
 
 int64_t Disks::Answer(const Call& call) {
+  if (call.number() == SYS_mmap) {
+    power_losses_.NotePersistentMapping(call);
+    return kGoOn;
+  }
   std::vector<DiskAccess> accesses = AccessesOf(call);
-  if (accesses.empty() && !(call.node().settings.is_stalled && ChangesMetadata(call))) return kGoOn;
+  const Settings& settings = call.node().settings;
+  if (const auto answer = settings.is_full ? AnswerOfFullDisk(call, accesses) : std::nullopt) {
+    ++call.node().counts().refused_writes;
+    return *answer;
+  }
+  if (accesses.empty() && !(settings.is_stalled && ChangesMetadata(call))) {
+    power_losses_.BeforeCall(call, {});
+    return kGoOn;
+  }
   // A call that a signal has interrupted keeps its place, so that frequent signals cannot starve it.
   for (auto& [done_ns, waiting] : waiting_)
     if (call.Repeats(waiting.call)) {
@@ -43,8 +59,9 @@ int64_t Disks::Answer(const Call& call) {
 int64_t Disks::Advance() {
   for (; !waiting_.empty() && waiting_.begin()->first <= loop_.now_ns(); waiting_.erase(waiting_.begin())) {
     const auto& [call, accesses] = waiting_.begin()->second;
-    for (const auto& [work, range] : accesses)
+    for (const auto& [work, range, descriptor] : accesses)
       call.node().counts().disk[work] += work == kSync ? 1 : static_cast<uint64_t>(range.bytes);
+    power_losses_.BeforeCall(call, accesses);
     call.Answer(kGoOn);
   }
   return waiting_.empty() ? kNever : waiting_.begin()->first;

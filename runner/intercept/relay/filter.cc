@@ -12,6 +12,7 @@
 
 #include "runner/intercept/relay/line.h"
 #include "runner/intercept/relay/loop.h"
+#include "runner/intercept/relay/tcp_timers.h"
 
 namespace csnake::relay {
 namespace {
@@ -23,7 +24,7 @@ void Check(int result) {
 
 }  // namespace
 
-void WriteFilter(int file, bool has_links, bool has_disk) {
+void WriteFilter(int file, bool has_links, bool has_names, bool has_disk) {
   constexpr unsigned kLevelWithNotify = 5;
   Check(seccomp_api_set(kLevelWithNotify));  // A kernel that refuses tells the supervisor why.
   scmp_filter_ctx filter = seccomp_init(SCMP_ACT_ALLOW);
@@ -39,6 +40,13 @@ void WriteFilter(int file, bool has_links, bool has_disk) {
     take({SYS_sendto}, {{4, SCMP_CMP_NE, 0, 0}});  // With an address.
     take({SYS_sendmsg}, {{2, SCMP_CMP_NE, kLineFlags, 0}});
     take({SYS_sendmmsg});
+    for (const auto& [level, name] : kTimerOptions)
+      take({SYS_setsockopt}, {{1, SCMP_CMP_MASKED_EQ, UINT32_MAX, static_cast<uint64_t>(level)},
+                              {2, SCMP_CMP_MASKED_EQ, UINT32_MAX, static_cast<uint64_t>(name)}});
+  }
+  if (has_names) {  // Any file that is opened to be read may be /etc/resolv.conf.
+    take({SCMP_SYS(open)}, {{1, SCMP_CMP_MASKED_EQ, O_ACCMODE | O_DIRECTORY, O_RDONLY}});
+    take({SYS_openat}, {{2, SCMP_CMP_MASKED_EQ, O_ACCMODE | O_DIRECTORY, O_RDONLY}});
   }
   if (has_disk) {
     take({SYS_read, SYS_pread64, SYS_readv, SYS_preadv, SYS_preadv2, SYS_write, SYS_pwrite64, SYS_writev, SYS_pwritev,
@@ -51,6 +59,7 @@ void WriteFilter(int file, bool has_links, bool has_disk) {
       take({SCMP_SYS(open)}, {{1, SCMP_CMP_MASKED_EQ, flag, flag}});
       take({SYS_openat}, {{2, SCMP_CMP_MASKED_EQ, flag, flag}});
     }
+    take({SYS_mmap}, {{3, SCMP_CMP_MASKED_EQ, MAP_SYNC, MAP_SYNC}});
     take({SYS_msync}, {{2, SCMP_CMP_MASKED_EQ, MS_SYNC, MS_SYNC}});
   }
   Check(seccomp_export_bpf(filter, file));
@@ -61,7 +70,8 @@ bool IsOwnArchitecture(uint32_t architecture) { return architecture == seccomp_a
 
 bool IsOfSocket(int number) {
   return number == SYS_socket || number == SYS_bind || number == SYS_listen || number == SYS_connect ||
-         number == SYS_getpeername || number == SYS_sendto || number == SYS_sendmsg || number == SYS_sendmmsg;
+         number == SYS_getpeername || number == SYS_sendto || number == SYS_sendmsg || number == SYS_sendmmsg ||
+         number == SYS_setsockopt;
 }
 
 }  // namespace csnake::relay

@@ -5,7 +5,7 @@
 
 namespace csnake::relay {
 
-void WriteFilter(int file, bool has_links, bool has_disk);
+void WriteFilter(int file, bool has_links, bool has_names, bool has_disk);
 
 bool IsOwnArchitecture(uint32_t architecture);
 bool IsOfSocket(int number);  // Of these calls. The others are of the disk.

@@ -24,6 +24,13 @@ void End::Note(uint32_t flags) {
   is_broken |= (flags & EPOLLERR) != 0;
 }
 
+void End::Abort() {
+  constexpr linger kAtOnce{1, 0};
+  if (file) setsockopt(*file, SOL_SOCKET, SO_LINGER, &kAtOnce, sizeof kAtOnce);
+  file = {};
+  is_broken = can_write = true;
+}
+
 Flow::~Flow() { all_bytes -= bytes_; }
 
 void Flow::Account(const Piece& piece, int sign) {

@@ -15,6 +15,7 @@ namespace csnake::relay {
 // The relay's socket towards one node.
 struct End {
   void Note(uint32_t flags);  // Of epoll, which tells only of changes.
+  void Abort();               // The node sees a reset.
 
   runner::Descriptor file;
   bool can_read = false, can_write = true;
@@ -34,6 +35,8 @@ class Flow {
   void Obey(int64_t now_ns);  // After a change of the settings.
 
   const Link& link() const { return link_; }
+  bool HoldsData() const { return !pieces_.empty(); }
+  int64_t passed_ns() const { return passed_ns_; }
   bool IsClosed() const { return given_ == Kind::kClose; }
   bool IsReset() const { return given_ == Kind::kReset; }
 

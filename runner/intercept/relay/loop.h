@@ -16,7 +16,7 @@ int Must(int result, const char* task);
 
 class Loop {
  public:
-  enum Source : uint8_t { kBell, kNewLine, kLine, kCalls, kStream };
+  enum Source : uint8_t { kBell, kNewLine, kLine, kCalls, kStream, kLookup };
   struct Event {
     Source source;
     uint64_t key;

@@ -5,6 +5,9 @@
 #include <sys/resource.h>
 
 #include <cstring>
+#include <filesystem>
+#include <string>
+#include <system_error>
 
 #include "runner/intercept/relay/disks.h"
 #include "runner/intercept/relay/filter.h"
@@ -13,15 +16,21 @@
 namespace csnake::relay {
 namespace {
 
+// runner/system/soak_commands.h has the layout of a run's directory.
+std::string FolderOf(const std::string& server) {
+  std::error_code error;
+  return server.empty() ? "" : (std::filesystem::current_path(error).parent_path() / "servers" / server / "").string();
+}
+
 class Relay {
  public:
   explicit Relay(Page& page) : page_(page) {
     for (size_t number = 0; number < page.nodes; ++number) {
-      nodes_.push_back({&page, number});
+      nodes_.push_back({&page, number, FolderOf(page.names[number])});
       char name[32];
       snprintf(name, sizeof name, "%s%zu", kFilterFile, number);
       const Descriptor file(Must(creat(name, S_IRUSR | S_IWUSR), "write a filter"));
-      WriteFilter(*file, page.has_links, page.has_disk[number]);
+      WriteFilter(*file, page.has_links, page.has_names, page.has_disk[number]);
     }
     const Descriptor folder(Must(open(".", O_PATH), "open its folder"));
     const sockaddr_un address = LineIn(*folder);
@@ -33,7 +42,8 @@ class Relay {
 
   [[noreturn]] void Run() {
     while (true) {
-      const int count = loop_.Wait(Smaller(disks_.Advance(), Smaller(streams_.Advance(), datagrams_.Advance())));
+      const int count =
+          loop_.Wait(std::min({disks_.Advance(), power_losses_.Advance(), streams_.Advance(), datagrams_.Advance()}));
       for (int i = 0; i < count; ++i) OnEvent(loop_.event(i));
     }
   }
@@ -55,6 +65,8 @@ class Relay {
         return;
       case Loop::kStream:
         return streams_.OnEvent(event);
+      case Loop::kLookup:
+        return names_.AnswerLookups();
     }
   }
 
@@ -69,6 +81,7 @@ class Relay {
     datagrams_.Obey();
     streams_.Obey();
     disks_.Obey();
+    power_losses_.Obey();
     page_.obeyed = asked;
   }
 
@@ -92,10 +105,13 @@ class Relay {
   }
 
   int64_t AnswerTo(const Call& call) {
-    if (IsOwnArchitecture(call.architecture()))
-      return IsOfSocket(call.number()) ? sockets_.Answer(call) : disks_.Answer(call);
-    call.node().Miss("it is no 64-bit program");
-    return kGoOn;
+    if (!IsOwnArchitecture(call.architecture())) {
+      call.node().Miss("it is no 64-bit program");
+      return kGoOn;
+    }
+    if (IsOfSocket(call.number())) return sockets_.Answer(call);
+    if (const auto answer = names_.AnswerOpen(call)) return *answer;
+    return page_.has_disk[call.node().number] ? disks_.Answer(call) : kGoOn;
   }
 
   Page& page_;
@@ -111,11 +127,14 @@ class Relay {
     for (const auto& [key, caller] : callers_) caller.ListSockets(inodes);
     return inodes;
   };
-  Streams streams_{loop_, open_sockets_};
+  Names names_{loop_, page_, nodes_};
+  SocketTimers timers_{open_sockets_};
+  Streams streams_{loop_, timers_, open_sockets_};
   Bypasses bypasses_{nodes_, callers_};
   Datagrams datagrams_{loop_, nodes_, copies_, bypasses_};
-  Sockets sockets_{copies_, streams_, datagrams_, bypasses_, open_sockets_};
-  Disks disks_{loop_};
+  Sockets sockets_{copies_, streams_, datagrams_, bypasses_, names_, timers_, open_sockets_};
+  PowerLosses power_losses_{loop_, nodes_, callers_};
+  Disks disks_{loop_, power_losses_};
 };
 
 // For these calls the relay must hand over a socket, and read the caller's memory.

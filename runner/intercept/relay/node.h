@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <memory>
+#include <string>
 
 #include "runner/intercept/relay/page.h"
 
@@ -14,7 +15,8 @@ inline int64_t Smaller(int64_t one, int64_t other) { return one < other ? one : 
 
 inline bool HasLinkFault(const Settings& settings) {
   return settings.link_ns > 0 || settings.delay_ns > 0 ||
-         std::ranges::count(settings.cut_to, true) + std::ranges::count(settings.resets, true) > 0;
+         std::ranges::count(settings.cut_to, true) + std::ranges::count(settings.resets, true) > 0 ||
+         std::ranges::contains(settings.forgets_accepted, true) || std::ranges::contains(settings.forgets_opened, true);
 }
 
 struct Node {
@@ -28,6 +30,7 @@ struct Node {
     page->has_missed = true;
   }
 
+  bool Owns(const std::string& path) const { return !folder.empty() && path.starts_with(folder); }
   bool HasLinkFault() const { return relay::HasLinkFault(settings); }
   bool HadLinkFault() const { return relay::HasLinkFault(before); }
   bool HasNewBandwidth() const { return settings.link_ns != before.link_ns; }
@@ -42,6 +45,7 @@ struct Node {
 
   Page* page = nullptr;
   size_t number = 0;
+  std::string folder = {};  // Its {dir}, without links and with a slash at its end; empty unless it is a server.
   Settings settings = {}, before = {};     // `before` the last change of any node.
   int64_t sent_ns = 0, received_ns = 0;    // Until when the two directions are busy.
   std::unique_ptr<csnake_disk> disk = {};  // Null until it has used its disk.

@@ -18,6 +18,9 @@ inline constexpr char kFilterFile[] = "filter.";  // From the relay: the seccomp
 inline constexpr char kNodeVariable[] = "CSNAKE_RELAY";  // "NUMBER:FOLDER" makes a command a node.
 inline constexpr char kTryArgument[] = "--try";          // With it, csnake-relay only makes some calls of a node.
 
+inline constexpr char kDomain[] = ".csnake.test";  // It follows the name of a server. No real name server knows it.
+
+inline constexpr size_t kNameMax = 256;
 inline constexpr size_t kNodesMax = 126;  // Each needs a time to live of its own (datagrams.h).
 inline constexpr int64_t kCostBytes = CSNAKE_DISK_COST_BYTES;
 
@@ -30,7 +33,11 @@ struct Settings {
   int64_t link_ns;  // For kCostBytes.
   int64_t delay_ns;
   std::array<int64_t, kDiskWorks> disk_ns;  // For kCostBytes, or for one sync.
-  bool is_stalled;
+  bool is_stalled, is_full;
+  bool keeps_unsynced, has_no_power;
+  bool forgets_accepted[kNodesMax], forgets_opened[kNodesMax];  // Its connections with that node.
+  uint32_t moves;                                               // How often it has changed its address.
+  bool is_name_hidden, is_name_failing;
 };
 
 // How one node reaches another past the relay (bypasses.h).
@@ -44,13 +51,15 @@ enum Bypass : uint8_t {
 
 struct Counts {
   std::atomic<uint64_t> bytes, sent_bytes, pieces, held, resets, disk[kDiskWorks], stalled, stalled_syncs, paid;
+  std::atomic<uint64_t> lost, refused_writes, failed_lookups;
   std::atomic<uint8_t> bypasses[kNodesMax];  // By the node that it has called: a set of Bypass.
 };
 
 struct Page {
-  size_t nodes;  // These three are fixed before the relay starts.
-  bool has_links;
+  size_t nodes;  // These five are fixed before the relay starts.
+  bool has_links, has_names;
   bool has_disk[kNodesMax];
+  char names[kNodesMax][kNameMax];  // Of servers; empty for other nodes.
 
   // csnake writes the settings, raises `asked`, rings the bell, and waits until `obeyed` is equal.
   Settings settings[kNodesMax];

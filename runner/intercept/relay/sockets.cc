@@ -35,6 +35,7 @@ void Sockets::Sweep(uint16_t port) {
 }
 
 void Sockets::Forget(const Caller& caller) {
+  streams_.Forget(caller);
   std::erase_if(copies_, [&](const auto& one) { return one.second.caller == &caller; });
 }
 
@@ -81,23 +82,48 @@ int64_t Sockets::Listen(const Call& call, Copies::iterator place) {
   return 0;
 }
 
-Node* Sockets::OwnerOf(const Address& to) const {
-  Node* owner = nullptr;
+// `server`: the one whose address `to` is, or null. That address leads to any of its listeners.
+const Sockets::Listener* Sockets::ListenerFor(const Address& to, const Node* server) const {
+  const Listener* found = nullptr;
   int best = 0;
-  for (auto [at, end] = listeners_.equal_range(to.port()); at != end; ++at)
-    if (const int fit = at->second.address.FitFor(to); fit > best) {
+  for (auto [at, end] = listeners_.equal_range(to.port()); at != end; ++at) {
+    const Listener& one = at->second;
+    if (const int fit = one.address.FitFor(to) + (server != nullptr ? 1 : 0);
+        fit > best && (server == nullptr || one.node == server)) {
       best = fit;
-      owner = at->second.node;
+      found = &one;
     }
-  return owner != nullptr && to.IsOfThisMachine() ? owner : nullptr;
+  }
+  return found != nullptr && to.IsOfThisMachine() ? found : nullptr;
+}
+
+// A server that calls another by its name comes from its own address, since peers may pass that on.
+Route Sockets::RouteOf(const Call& call, int file, const Address& to) const {
+  Node& caller = call.node();
+  Node* const server = names_.ServerAt(to);
+  const Listener* const listener = ListenerFor(to, server);
+  Route route{&call.caller(),
+              {&caller, listener != nullptr ? listener->node : server},
+              Address::Of(file).WithoutPort(),
+              to,
+              to};
+  if (listener != nullptr) route.listener = listener->inode;
+  if (server == nullptr) return route;
+  route.is_stale = to.FourHost() != Names::HostOf(*server);
+  if (listener != nullptr && listener->address.FitFor(to) == 0) route.to = listener->address.AsDestination();
+  const uint32_t bound = route.from.FourHost().value_or(INADDR_ANY);
+  const uint32_t host = bound != INADDR_ANY || caller.folder.empty() ? bound : Names::HostOf(caller);
+  route.from = route.to.FourHost() ? Address::OfFourHost(route.to.family(), host, 0) : route.to.WithoutPort();
+  return route;
 }
 
 // The relay also begins a connection that it does not carry. Otherwise a node could listen before the kernel does that.
 int64_t Sockets::Connect(const Call& call, Copies::iterator place, const Address& to) {
   const int file = *place->second.file;
-  const Link link{&call.node(), OwnerOf(to)};
-  const bool crosses = link.to != nullptr && link.to != link.from;
-  const int64_t answer = crosses ? streams_.Connect(file, place->first, link, to) : BeginConnect(file, to);
+  const Route route = RouteOf(call, file, to);
+  const bool is_carried =
+      route.link.to != nullptr && (route.link.to != route.link.from || names_.ServerAt(to) != nullptr);
+  const int64_t answer = is_carried ? streams_.Connect(file, place->first, route) : BeginConnect(file, to);
   if (TcpStateOf(file) != TCP_CLOSE)
     copies_.erase(place);
   else if (answer == -EINPROGRESS)
@@ -134,12 +160,17 @@ int64_t Sockets::Answer(const Call& call) {
   if (call.number() == SYS_socket) return Make(call);
   const struct stat file = call.FileOf(call[0]);
   if (!S_ISSOCK(file.st_mode)) return kGoOn;
+  if (call.number() == SYS_setsockopt) {
+    timers_.Note(call, file.st_ino);
+    return kGoOn;
+  }
   if (call.number() == SYS_getpeername) {
     const Address* const peer = streams_.PeerOf(file.st_ino);
     return peer != nullptr ? TellPeer(call, *peer) : kGoOn;
   }
   const auto place = copies_.find(file.st_ino);
   if (place == copies_.end()) {
+    if (call.number() == SYS_connect && names_.IsOtherResolver(call.UnixNameAt(call[1], call[2]))) return -ENOENT;
     if (call.number() != SYS_listen) NoteUnixSocket(call, file.st_ino);
     return kGoOn;
   }
@@ -168,6 +199,12 @@ int64_t Sockets::Answer(const Call& call) {
   if (address->port() == 0) return kGoOn;
   const Address to = address->AsDestination();
   if (!is_udp) return Connect(call, place, to);
+  if (const auto server = names_.NameServerFor(to)) {
+    if (!place->second.file) place->second.file = call.CopyOf(call[0]);
+    const int64_t answer = connect(*place->second.file, &server->any, server->size()) == 0 ? 0 : -errno;
+    datagrams_.Release(call, place->second);
+    return answer;
+  }
   datagrams_.NotePeer(call, file.st_ino, to);
   return GivePort(call, place->second, *address);
 }

@@ -5,17 +5,21 @@
 
 #include "runner/intercept/relay/copies.h"
 #include "runner/intercept/relay/datagrams.h"
+#include "runner/intercept/relay/names.h"
 #include "runner/intercept/relay/streams.h"
 
 namespace csnake::relay {
 
 class Sockets {
  public:
-  Sockets(Copies& copies, Streams& streams, Datagrams& datagrams, Bypasses& bypasses, OpenSockets open_sockets)
+  Sockets(Copies& copies, Streams& streams, Datagrams& datagrams, Bypasses& bypasses, const Names& names,
+          SocketTimers& timers, OpenSockets open_sockets)
       : copies_(copies),
         streams_(streams),
         datagrams_(datagrams),
         bypasses_(bypasses),
+        names_(names),
+        timers_(timers),
         open_sockets_(std::move(open_sockets)) {}
 
   int64_t Answer(const Call& call);
@@ -36,13 +40,16 @@ class Sockets {
   int64_t Connect(const Call& call, Copies::iterator place, const Address& to);
   int64_t GivePort(const Call& call, Copy& copy, const Address& address);
   void NoteUnixSocket(const Call& call, ino_t inode);
-  Node* OwnerOf(const Address& to) const;
+  const Listener* ListenerFor(const Address& to, const Node* server) const;
+  Route RouteOf(const Call& call, int file, const Address& to) const;
   void Sweep(uint16_t port);
 
   Copies& copies_;
   Streams& streams_;
   Datagrams& datagrams_;
   Bypasses& bypasses_;
+  const Names& names_;
+  SocketTimers& timers_;
   OpenSockets open_sockets_;
   const Node* sharing_ = nullptr;
   // By port. They outlast their sockets, since a cut also hides that a server is down.

@@ -94,10 +94,10 @@ void Streams::Meet(Place place) {
 // From the caller's own IP address, which gossip may pass on. On loopback a refusal is there at once.
 int Streams::Dial(Place place) {
   auto& [inode, one] = *place;
-  Descriptor file = NewSocket(one.to.family());
+  Descriptor file = NewSocket(one.route.to.family());
   SetOption(*file, IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT, 1);
-  if (bind(*file, &one.from.any, one.from.size()) != 0) return errno;
-  if (connect(*file, &one.to.any, one.to.size()) != 0 && errno != EINPROGRESS) return errno;
+  if (bind(*file, &one.route.from.any, one.route.from.size()) != 0) return errno;
+  if (connect(*file, &one.route.to.any, one.route.to.size()) != 0 && errno != EINPROGRESS) return errno;
   if (TcpStateOf(*file) == TCP_CLOSE) {
     if (OptionOf(*file, SOL_SOCKET, SO_ERROR) == ECONNREFUSED) return ECONNREFUSED;
     one.far.is_broken = true;
@@ -107,9 +107,30 @@ int Streams::Dial(Place place) {
   return 0;
 }
 
-int64_t Streams::Connect(int file, ino_t inode, Link link, const Address& to) {
+// The caller gives its handshake up, and begins one with a port at which nobody listens. The kernel's own timeout would take
+// real time. The relay keeps no copy of the socket meanwhile, because that would stay in the caller's epoll sets after a close.
+// Where the kernel forbids a new copy, the connect succeeds and is reset at once.
+void Streams::Refuse(Place place) {
+  const Connection& one = place->second;
+  const Descriptor waiting = std::move(one.route.caller->CopySockets({place->first})[place->first]);
+  if (!waiting) {
+    Meet(place);
+    return Close(place, true);
+  }
+  const Descriptor closed = NewSocket(one.route.asked.family());
+  const Address host = one.route.asked.WithoutPort();
+  Must(bind(*closed, &host.any, host.size()), "get a port");
+  const sockaddr nowhere{.sa_family = AF_UNSPEC, .sa_data = {}};
+  syscall(SYS_connect, *waiting, &nowhere, sizeof nowhere);
+  BeginConnect(*waiting, Address::Of(*closed));
+  Close(place, true);
+}
+
+int64_t Streams::Connect(int file, ino_t inode, const Route& route) {
+  const Link link = route.link;
+  const Address& to = route.asked;
   if (const auto old = connections_.find(inode); old != connections_.end()) Close(old, true);
-  const Place place = connections_.try_emplace(inode, link, Address::Of(file).WithoutPort(), to).first;
+  const Place place = connections_.try_emplace(inode, route, loop_.now_ns()).first;
   Connection& one = place->second;
   if (const int error = one.IsCut() || link.Resets() ? 0 : Dial(place); error != 0) {
     Close(place, true);
@@ -135,13 +156,12 @@ int64_t Streams::Connect(int file, ino_t inode, Link link, const Address& to) {
 
 const Address* Streams::PeerOf(ino_t inode) const {
   const auto found = connections_.find(inode);
-  return found == connections_.end() || found->second.hole ? nullptr : &found->second.to;
+  return found == connections_.end() || found->second.hole ? nullptr : &found->second.route.asked;
 }
 
 void Streams::Close(Place place, bool resets) {
-  constexpr linger kAtOnce{1, 0};
-  for (const End* end : {&place->second.near, &place->second.far})
-    if (resets && end->file) setsockopt(*end->file, SOL_SOCKET, SO_LINGER, &kAtOnce, sizeof kAtOnce);
+  for (End* end : {&place->second.near, &place->second.far})
+    if (resets) end->Abort();
   wakes_.erase({place->second.wake_ns, place->first});
   connections_.erase(place);
 }
@@ -154,11 +174,55 @@ void Streams::DropAbandoned() {
     const auto place = next++;
     if (!place->second.hole) continue;
     if (!open) open = open_sockets_();
-    if (open->contains(place->first))
-      drop_ns_ = loop_.now_ns() + kSecond;
-    else
+    if (!open->contains(place->first))
       Close(place, true);
+    else if (loop_.now_ns() >= place->second.begun_ns + timers_.Of(place->first).ConnectNs())
+      Refuse(place);
+    else
+      drop_ns_ = loop_.now_ns() + kSecond;
   }
+}
+
+void Streams::ForgetIfAsked(Connection& one) {
+  const auto& [from, to] = one.route.link;
+  const bool is_near = from->settings.forgets_opened[to->number];
+  if (one.hole || one.is_lost || (!is_near && !to->settings.forgets_accepted[from->number])) return;
+  (is_near ? one.near : one.far).Abort();
+  one.is_lost = true;
+  one.is_disowned = (is_near ? from : to)->settings.has_no_power;
+  one.route.link.Count(&Counts::lost);
+}
+
+int64_t Streams::TimeOut(Place place, bool is_near) {
+  auto& [inode, one] = *place;
+  End& end = is_near ? one.near : one.far;
+  const Flow& sent = is_near ? one.out : one.back;
+  std::optional<Silence>& silence = is_near ? one.near_silence : one.far_silence;
+  if (!end.file || (!one.is_lost && !sent.link().IsCut())) {
+    silence.reset();
+    return kNever;
+  }
+  const int64_t now_ns = loop_.now_ns();
+  if (!silence)
+    silence = {is_near ? timers_.Of(inode)
+                       : timers_.OfAccepted(one.route.listener, one.route.to.port(), Address::Of(*end.file).port()),
+               now_ns};
+  if (end.can_read || sent.HoldsData()) silence->sent_ns = Smaller(silence->sent_ns, now_ns);
+  const int64_t heard_ns = Larger(one.begun_ns, Larger(one.out.passed_ns(), one.back.passed_ns()));
+  const int64_t end_ns = one.is_disowned && !sent.link().IsCut()
+                             ? Smaller(silence->sent_ns, silence->timers.FirstProbeNs(heard_ns, silence->since_ns))
+                             : silence->timers.EndNs(heard_ns, silence->since_ns, silence->sent_ns);
+  if (end_ns > now_ns) return end_ns;
+  end.Abort();
+  return kNever;
+}
+
+int64_t Streams::Carry(Connection& one) {
+  const int64_t now_ns = loop_.now_ns();
+  const int64_t out_ns = one.out.Advance(one.near, one.far, now_ns);
+  const bool was_broken = one.near.is_broken;
+  const int64_t back_ns = one.back.Advance(one.far, one.near, now_ns);
+  return one.near.is_broken != was_broken ? now_ns : Smaller(out_ns, back_ns);
 }
 
 void Streams::Advance(Place place) {
@@ -166,16 +230,14 @@ void Streams::Advance(Place place) {
   const bool resets = one.out.link().Resets();
   if (resets) one.out.link().Count(&Counts::resets);
   if (!resets && one.hole && one.IsCut()) return;
-  const bool fails = resets || (!one.far.file && Dial(place) != 0);
-  if (one.hole && !fails && TcpStateOf(*one.far.file) == TCP_SYN_SENT) return;
+  if (!resets && one.hole && !one.far.file && Dial(place) != 0) return Refuse(place);
+  if (!resets && one.hole && TcpStateOf(*one.far.file) == TCP_SYN_SENT) return;
   if (one.hole) Meet(place);
-  if (fails) return Close(place, true);
+  if (resets) return Close(place, true);
   const int64_t now_ns = loop_.now_ns();
-  int64_t wake_ns = one.out.Advance(one.near, one.far, now_ns);
-  const bool was_broken = one.near.is_broken;
-  wake_ns = Smaller(wake_ns, one.back.Advance(one.far, one.near, now_ns));
-  if (one.near.is_broken != was_broken) wake_ns = now_ns;
-  if (one.out.IsReset() || one.back.IsReset()) return Close(place, true);
+  int64_t wake_ns = Smaller(TimeOut(place, true), TimeOut(place, false));
+  if (!one.is_lost) wake_ns = Smaller(wake_ns, Carry(one));
+  if (one.out.IsReset() || one.back.IsReset() || (one.near.is_broken && one.far.is_broken)) return Close(place, true);
   if (one.out.IsClosed() && one.back.IsClosed()) return Close(place, false);
   wakes_.erase({one.wake_ns, inode});
   one.wake_ns = Larger(wake_ns, now_ns);
@@ -198,9 +260,16 @@ int64_t Streams::Advance() {
   return Smaller(drop_ns_, wakes_.empty() ? kNever : wakes_.begin()->first);
 }
 
+void Streams::Forget(const Caller& caller) {
+  for (auto next = connections_.begin(); next != connections_.end();)
+    if (const auto place = next++; place->second.hole && place->second.route.caller == &caller) Close(place, true);
+}
+
 void Streams::Obey() {
   DropAbandoned();
+  timers_.ForgetPorts();
   for (auto place = connections_.begin(); place != connections_.end();) {
+    ForgetIfAsked(place->second);
     place->second.out.Obey(loop_.now_ns());
     place->second.back.Obey(loop_.now_ns());
     Advance(place++);

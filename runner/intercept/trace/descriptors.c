@@ -59,17 +59,17 @@ static struct csnake_address AddressOf(const struct sockaddr* address, socklen_t
 static struct csnake_address EndOf(int file, long call) {
   struct sockaddr_storage address = {0};
   socklen_t bytes = sizeof address;
-  return AddressOf((struct sockaddr*)&address, KERNEL(call, {file}, {(long)&address}, {(long)&bytes}) == 0 ? bytes : 0);
+  return AddressOf((struct sockaddr*)&address, KERNEL(call, file, (long)&address, (long)&bytes) == 0 ? bytes : 0);
 }
 
 static struct stat StatusOf(int file) {
   struct stat status = {0};
-  KERNEL(SYS_fstat, {file}, {(long)&status});
+  KERNEL(SYS_fstat, file, (long)&status);
   return status;
 }
 
 static void AskSocket(int file, int option, void* answer, socklen_t bytes) {
-  KERNEL(SYS_getsockopt, {file}, {SOL_SOCKET}, {option}, {(long)answer}, {(long)&bytes});
+  KERNEL(SYS_getsockopt, file, SOL_SOCKET, option, (long)answer, (long)&bytes);
 }
 
 static int IsStream(int file) {
@@ -97,7 +97,7 @@ static Descriptor Classified(int file) {
   if (file == STDOUT_FILENO || file == STDERR_FILENO) return (Descriptor){.kind = kLog, .inode = inode};
   if (S_ISSOCK(status.st_mode))
     return IsStream(file) ? AsAccepted(file) : (Descriptor){.kind = kDatagrams, .inode = status.st_ino};
-  const int is_appended = inode != 0 && KERNEL(SYS_fcntl, {file}, {F_GETFL}) & O_APPEND;
+  const int is_appended = inode != 0 && KERNEL(SYS_fcntl, file, F_GETFL) & O_APPEND;
   const struct stat errors = StatusOf(STDERR_FILENO);
   const int is_copy = status.st_ino == errors.st_ino && status.st_dev == errors.st_dev;
   return (Descriptor){.kind = is_appended || is_copy ? kLog : kOther, .inode = inode};

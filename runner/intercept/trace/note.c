@@ -21,14 +21,14 @@ static __thread int is_unwinding __attribute__((tls_model("initial-exec")));
 void OpenPage(void) {
   const char* const variable = getenv(CSNAKE_ENV_TRACE);
   const char* const colon = variable && !IsSupervisor() ? strchr(variable, ':') : NULL;
-  const long file = colon ? KERNEL(SYS_openat, {AT_FDCWD}, {(long)(colon + 1)}, {O_RDWR | O_CLOEXEC}) : -1;
+  const long file = colon ? KERNEL(SYS_openat, AT_FDCWD, (long)(colon + 1), O_RDWR | O_CLOEXEC) : -1;
   if (file < 0) return;
   Argument mapped = {-1};
-  if (KERNEL(SYS_lseek, {file}, {0}, {SEEK_END}) == (long)sizeof *page)
-    mapped.number = KERNEL(SYS_mmap, {0}, {sizeof *page}, {PROT_READ | PROT_WRITE}, {MAP_SHARED}, {file});
-  KERNEL(SYS_close, {file});
+  if (KERNEL(SYS_lseek, file, 0, SEEK_END) == (long)sizeof *page)
+    mapped.number = KERNEL(SYS_mmap, 0, sizeof *page, PROT_READ | PROT_WRITE, MAP_SHARED, file);
+  KERNEL(SYS_close, file);
   if (mapped.number == -1) return;
-  KERNEL(SYS_readlinkat, {AT_FDCWD}, {(long)"/proc/self/exe"}, {(long)program}, {sizeof program - 1});
+  KERNEL(SYS_readlinkat, AT_FDCWD, (long)"/proc/self/exe", (long)program, sizeof program - 1);
   node = (uint16_t)strtol(variable, NULL, 10);
   /* The first call loads the unwinder, which must not happen inside malloc or a signal handler. */
   void* frame = NULL;

@@ -12,8 +12,6 @@
 
 #pragma GCC visibility push(hidden)
 
-#define KERNEL(number, ...) Call(number, (Argument[kArguments]){__VA_ARGS__})
-
 void OpenPage(void);
 int IsTraced(void);
 int IsOfTest(void);  /* Only if it is traced. */

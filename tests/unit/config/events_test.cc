@@ -46,9 +46,23 @@ TEST_F(EventsTest, EditorsKnowEveryKind) {
   }
 }
 
+TEST_F(EventsTest, OneEventOfARareKindIsRequiredAndADeclaredLimitLeavesThatToTheNext) {
+  const std::string servers = "{name: a, run: [db, '{dir}']}, {name: b, run: [db, '{dir}', '{host:a}']}";
+  const auto rare = [&](const std::string& keys) {
+    Soak soak = SoakOf(keys, servers);
+    std::erase_if(soak.events, [](const SoakEvent& event) { return !KindOf(event).is_rare; });
+    return NamesOf(soak.events);
+  };
+  EXPECT_EQ(rare(""), (Words{"new_address a", "silent_loss all", "power_loss all"}));
+  EXPECT_EQ(rare("limits: {power_loss all: why, silent_loss: why}"), (Words{"new_address a", "power_loss a"}));
+  for (const char* name : {"power_loss b", "full_disk a", "reverse_restart all", "lone_start b", "dns_failure a"})
+    EXPECT_TRUE(IsSearched(SoakOf("", servers), {.event = name})) << name;
+  EXPECT_EQ(FindEvent(SoakOf("", servers), "new_address b"), nullptr) << "nothing calls it by its name";
+}
+
 TEST_F(EventsTest, AGateRequiresCrashesAndPartitionsOrTheKindsThatTheFileNames) {
   const Soak plain = SoakOf("", "{name: a, run: db}");
-  EXPECT_EQ(NamesOf(plain.events), (Words{"pause a", "restart a", "crash a", "isolate a"}));
+  EXPECT_EQ(NamesOf(plain.events), (Words{"pause a", "restart a", "crash a", "isolate a", "silent_loss a"}));
   for (const char* name : {"reset a", "spike"}) EXPECT_TRUE(IsSearched(plain, {.event = name})) << name;
   const Soak named = SoakOf("auto_events: [crash, spike]");
   EXPECT_EQ(NamesOf(named.events), (Words{"crash a", "crash b", "crash c", "spike"}));

@@ -23,7 +23,7 @@ TEST_F(RecoveryTest, IsReadOfASoakAndAnEvent) {
   ASSERT_TRUE(config) << config.error().message;
   EXPECT_EQ(config->soaks[0].recovery, RecoveryBounds{.unavailable_ns = 45'000'000'000});
   EXPECT_EQ(config->soaks[0].events[0].recovery, RecoveryBounds{.back_ns = 120'000'000'000});
-  EXPECT_EQ(config->soaks[0].events.size(), 4U) << "it replaces the automatic restart";
+  EXPECT_EQ(config->soaks[0].events.size(), 5U) << "it replaces the automatic restart";
 }
 
 TEST_F(RecoveryTest, ABoundThatCannotBeMeasuredIsRefused) {

@@ -48,16 +48,16 @@ TEST_F(ServersTest, EveryKeyIsRead) {
 TEST_F(ServersTest, EventsComeByThemselvesAfterTheUsers) {
   const std::string two = "{name: a, run: [db, '{dir}']}, {name: b, run: [db, '{dir}'], after: a}";
   EXPECT_EQ(EventsOf(File(two)), (Words{"pause a", "pause b", "restart a", "restart b", "join b", "crash a", "crash b",
-                                        "isolate a", "isolate b"}));
-  EXPECT_EQ(
-      EventsOf(File(two, "run: [l]\n  events: [{name: nap, pause: b}, {name: restart a, run: [x]}]")),
-      (Words{"nap", "restart a", "pause a", "restart b", "join b", "crash a", "crash b", "isolate a", "isolate b"}));
+                                        "isolate a", "isolate b", "silent_loss all", "power_loss all"}));
+  EXPECT_EQ(EventsOf(File(two, "run: [l]\n  events: [{name: nap, pause: b}, {name: restart a, run: [x]}]")),
+            (Words{"nap", "restart a", "pause a", "restart b", "join b", "crash a", "crash b", "isolate a", "isolate b",
+                   "silent_loss all", "power_loss all"}));
   EXPECT_EQ(EventsOf(File(two, "run: [l]\n  auto_events: []")), Words());
   EXPECT_EQ(EventsOf(File(two, "run: [l]\n  auto_events: [join]")), Words{"join b"});
   EXPECT_EQ(EventsOf(File("{name: a, run: db}, {name: b, run: db}", "run: [l]\n  auto_events: [join]")),
             (Words{"join a", "join b"}));
   EXPECT_EQ(EventsOf(File("{name: a, run: db, auto_events: [join]}, {name: b, run: db, after: a}")),
-            (Words{"pause b", "restart b", "join a", "crash b", "isolate b"}));
+            (Words{"pause b", "restart b", "join a", "crash b", "isolate b", "silent_loss b"}));
 }
 
 TEST_F(ServersTest, UsersFilesAndSignalsAreRead) {

@@ -7,7 +7,7 @@ copy=$(mktemp -d /tmp/csnake-relay-test-XXXXXX)  # Another user may not reach th
 trap 'rm -rf "$copy"' EXIT
 mkdir "$copy"/{bin,lib}
 cp "$bin"/{relay_test,csnake-relay,csnake-supervisor,fake_system,disk_user*} "$copy/bin"
-cp "$bin"/../lib/libcsnake_{simulated,activity}.so "$copy/lib"
+cp "$bin"/../lib/libcsnake_{simulated,activity,vdso}.so "$copy/lib"
 chmod -R a+rX "$copy"
 cd "$copy"
 unset TMPDIR

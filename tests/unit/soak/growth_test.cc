@@ -50,10 +50,10 @@ std::vector<int64_t> LengthsAfter(int64_t growing_s, model::Clock clock = model:
   }
 }
 
-TEST(Growth, AnAbsenceIsLengthenedWhileSomethingGrowsUpToHalfAnHourOfSimulatedTime) {
+TEST(Growth, AnAbsenceIsLengthenedWhileSomethingGrowsUpToAnHourOfSimulatedTime) {
   EXPECT_THAT(LengthsAfter(100), testing::IsEmpty());
   EXPECT_THAT(LengthsAfter(500), testing::ElementsAre(720));
-  EXPECT_THAT(LengthsAfter(10'000), testing::ElementsAre(720, 1800));
+  EXPECT_THAT(LengthsAfter(10'000), testing::ElementsAre(720, 2880, 3600));
   EXPECT_THAT(LengthsAfter(10'000, model::Clock::kReal), testing::IsEmpty());
 }
 

@@ -221,7 +221,7 @@ TEST(Survival, WhatWasNotTriedHasItsReason) {
     EXPECT_THAT(Text(Of(trials, {sweep})), HasSubstr(part));
   sweep.obstacles.unseen["db"] = "it is linked statically";
   EXPECT_THAT(Text(Of(trials, {sweep})), HasSubstr("slow messages of db: it is linked statically"));
-  EXPECT_THAT(Text(Of(trials, {sweep})), HasSubstr("slow processors of db: the soak's `conditions`"));
+  EXPECT_THAT(Text(Of(trials, {sweep})), HasSubstr("slow processors and 1 more of db: the soak's `conditions`"));
 }
 
 TEST(Survival, ThirtyPeersFitOnAPage) {

@@ -1,0 +1,1 @@
+csnake_preloaded(csnake_skew skew.c ../clocks/next.c)
