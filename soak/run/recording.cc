@@ -44,6 +44,18 @@ runner::Armed ToArm(const model::Fault& fault, int64_t length_ns, uint32_t proce
   return armed;
 }
 
+// An outage that keeps the processor busy leaves no time to skip. It then gets the patience of real time, and enough of it
+// for the backlog of its trigger.
+int64_t PatienceWhileBusyNs(const TrialRecord& record, const config::Soak& soak) {
+  model::TrialPlan plan = record.plan;
+  if (plan.clock == model::Clock::kReal || !plan.setup.condition.IsNone()) return record.window.patience_ns;
+  plan.clock = model::Clock::kReal;
+  const Measures measures(record);
+  const int64_t trigger_ns = measures.Length({record.trigger_begin, record.trigger_end});
+  return std::max(DrainNs(trigger_ns),
+                  WindowOf(plan, trigger_ns, AllowanceOf(soak, plan.trigger), measures.health_gap_ns()).patience_ns);
+}
+
 }  // namespace
 
 Result<TrialRecord> Recording::Run() {
@@ -83,9 +95,15 @@ Result<TrialRecord> Recording::Run() {
     if (good) good = hold();
   }
   if (good && !plan.knocked_out.empty()) good = HoldUntil(hold_end_ns);
+  const int64_t watch_real_ns = system_.state().real_ns, usual_ns = record_.window.patience_ns;
+  const int64_t busy_ns = std::min(usual_ns, PatienceWhileBusyNs(record_, *started_.soak));
   while (good && !Decide(record_)) {
     TellIfStillDown();
     good = Watch();
+    // A server that is still starting may be busy with its data.
+    const bool is_busy = record_.unready.empty() && static_cast<double>(system_.state().real_ns - watch_real_ns) >
+                                                        kSimulatedWorkMax * static_cast<double>(now_ns() - logs_ns);
+    record_.window.patience_ns = is_busy ? busy_ns : usual_ns;
   }
   if (good) good = Verify(begin_ns);
   if (!record_.needs_real_time.empty()) return std::move(record_);
