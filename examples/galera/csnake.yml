@@ -25,4 +25,8 @@ soaks:
     roles:
       leader: [/usr/bin/python3, load.py, --leader, "{each:m:{name}={port}}"]
       follower: [/usr/bin/python3, load.py, --follower, "{each:m:{name}={port}}"]
+    limits:
+      full_restart: &bootstrap 'a stopped Galera cluster needs a bootstrap (Percona XtraDB Cluster manual, "Crash recovery", scenario 3)'
+      reverse_restart: *bootstrap
+      lone_start: *bootstrap
     timeouts: {stop: 30s}
