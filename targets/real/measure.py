@@ -102,6 +102,12 @@ class CSnake:
                         size=size_of(one["soak"].get("larger_size"))).take_diagnosis(one["soak"])
                 for one in listed["clusters"] if one["verdict"] in ("confirmed", "conditional")] + self.damage(listed)
 
+    def heirs_of(self, earlier_id: str) -> list[str]:
+        """A diagnosis gives a finding a new id. One that was withdrawn has none."""
+        with suppress(BenchError):
+            return [one["id"] for one in json.loads(self.ask("show", earlier_id, "--json"))["clusters"]]
+        return []
+
     def shows_loop(self, outage: dict[str, Any]) -> bool:
         return self.case.is_shown_by([line["text"] for line in outage.get("log", [])])
 
@@ -171,6 +177,9 @@ def search(csnake: CSnake, flags: list[str], stop: bool, jobs: int | None) -> Re
     # Older releases list damage only at the end of a search.
     if all(one.verdict != "damage" for one in findings):
         findings += csnake.damage(json.loads((folder / "soak.out").read_text()))
+    for earlier in {name for name in seen if name.startswith("c-")} - {one.id for one in findings}:
+        for heir in csnake.heirs_of(earlier):
+            seen[heir] = min(seen[earlier], seen.get(heir, seconds))
     for one in findings:
         one.seconds = seen.get(one.id, seconds)
     trials = csnake.trials()
