@@ -1,0 +1,1 @@
+../../../examples/csnake_load.py
