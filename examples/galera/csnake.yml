@@ -29,4 +29,5 @@ soaks:
       full_restart: &bootstrap 'a stopped Galera cluster needs a bootstrap (Percona XtraDB Cluster manual, "Crash recovery", scenario 3)'
       reverse_restart: *bootstrap
       lone_start: *bootstrap
+      full_disk: a node that cannot apply a write is voted out (MariaDB manual, wsrep_applier_retry_count)
     timeouts: {stop: 30s}
