@@ -68,6 +68,7 @@ class EventRun {
              holders.pop_back())
           turns.insert(turns.begin(), turn)->victims = {holders.back()};
       if (turns.empty()) return;
+      if (config::KindOf(turn).HasLength()) Look();  // The end of the fault may have restarted a server that was ready.
       LookWhile([&] { return !IsOver(); }, std::max(soak_.timeouts.event_ns, soak_.timeouts.ready_ns));
       if (IsOver() && system_.state().ended_servers.empty()) continue;
       // No operator would take the next node away now.
