@@ -1,6 +1,8 @@
 /* A program that restricts itself in the way that its argument names, and then works. It prints the same however it is
  * built. With -DLIBSECCOMP it has one more way. */
+#ifndef _GNU_SOURCE
 #define _GNU_SOURCE
+#endif
 #include <errno.h>
 #include <fcntl.h>
 #include <grp.h>
