@@ -38,6 +38,12 @@ target_sources(runner_test PRIVATE stress_test.cc)
 set_source_files_properties(stress_test.cc PROPERTIES COMPILE_DEFINITIONS STRESSED="$<TARGET_FILE:stressed>")
 add_dependencies(runner_test stressed)
 
+# These cases race with the scheduler, so they run while no other test keeps the machine busy.
+set(timed_cases "*ByASlowProcessorInNewProcessesToo*:*TheFullQueueOfAPausedServer*")
+set_property(TEST unit.runner APPEND PROPERTY ENVIRONMENT "GTEST_FILTER=-${timed_cases}")
+add_test(NAME unit.runner.timed COMMAND runner_test --gtest_brief=1 "--gtest_filter=${timed_cases}")
+set_tests_properties(unit.runner.timed PROPERTIES LABELS "unit;timed" RUN_SERIAL ON)
+
 # The presets of `health` against the real load tools, which `./dev test --all` installs.
 add_executable(load_tools_test load_tools_test.cc)
 target_link_libraries(load_tools_test PRIVATE csnake_options csnake::runner csnake_test_support GTest::gtest_main)
