@@ -30,7 +30,10 @@ Names::Names(Loop& loop, const Page& page, std::vector<Node>& nodes) : nodes_(no
   socket_ = Descriptor(Must(socket(AF_INET, SOCK_DGRAM | SOCK_NONBLOCK, 0), "make a socket"));
   const Address own = Address::OfFourHost(AF_INET, INADDR_LOOPBACK, 0);
   Must(bind(*socket_, &own.any, own.size()), "get a port");
-  Must(std::ofstream(kResolverFile) << "nameserver 127.0.0.1\n" << std::flush ? 0 : -1, "write its resolv.conf");
+  // c-ares drops a reply from another port than it has asked, so it gets the real one. The C library and Go skip that line.
+  std::ofstream file(kResolverFile);
+  file << "nameserver 127.0.0.1:" << ntohs(Address::Of(*socket_).port()) << "\nnameserver 127.0.0.1\n" << std::flush;
+  Must(file ? 0 : -1, "write its resolv.conf");
   loop.Watch(*socket_, Loop::kLookup, 0);
 }
 

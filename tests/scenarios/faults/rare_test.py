@@ -116,6 +116,11 @@ class Network(Case):
         self.assertEqual(set(self.project.noted("unresolved")), {("b", str(socket.EAI_NONAME))})
         self.assertNotIn(("a", "127.0.0.1"), self.project.noted("accepts"))
 
+    def test_c_ares_gets_its_answer(self):
+        ask = "dns.promises.resolve4(process.argv[1]).then(([one]) => process.exit(!one.startsWith('127.77.') + 0))"
+        self.make({"new_address": "a", **LASTS}, pair("{host:a}"), verify=["node", "-e", ask, "{host:a}"])
+        self.assertEqual(len(self.project.noted("connects")), 2)
+
     def test_nobody_answers_at_the_old_address(self):
         self.make({"new_address": "a", **LASTS}, pair("{host:a}", calls=["user-timeout"], role="stale_caller"),
                   longest_timeout="8s")
