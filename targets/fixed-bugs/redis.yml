@@ -1,11 +1,11 @@
-# The replication tests of Redis, for redis-1, redis-2 and redis-3. `csnake init` writes csnake_blocks.tcl.
+# The replication tests of Redis, for redis-1, redis-2 and redis-3. `csnake init` writes tests/csnake_blocks.tcl.
 version: 1
 project: {name: redis, include: ["src/**"], exclude: ["deps/**"]}
 tests:
   - adapter: list
     binary: src/redis-server
-    list: [env, "UNITS=integration/replication*.tcl", tclsh, tests/test_helper.tcl, --single, ../csnake_blocks, --clients, "1"]
-    run: [env, "BLOCK={test}", tclsh, tests/test_helper.tcl, --single, ../csnake_blocks, --clients, "1"]
+    list: [env, "UNITS=integration/replication*.tcl", tclsh, tests/test_helper.tcl, --single, csnake_blocks, --clients, "1"]
+    run: [env, "BLOCK={test}", tclsh, tests/test_helper.tcl, --single, csnake_blocks, --clients, "1"]
     match: "^block (.*)"
     private: [tests/tmp]
 faults:

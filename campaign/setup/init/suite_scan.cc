@@ -22,7 +22,7 @@ void ScanTclSuite(const fs::path& root, std::span<const fs::path> files, Scan& s
     if (std::ranges::count(files, fs::path("tests") / folder, &fs::path::parent_path) > 0)
       units += (units.empty() ? "" : " ") + folder + "/*.tcl";
   const auto with = [](const std::string& variable) -> std::vector<std::string> {
-    return {"env", variable, "tclsh", "tests/test_helper.tcl", "--single", "../csnake_blocks", "--clients", "1"};
+    return {"env", variable, "tclsh", "tests/test_helper.tcl", "--single", "csnake_blocks", "--clients", "1"};
   };
   config::Test test{.adapter = "list",
                     .run = with("BLOCK={test}"),
@@ -33,7 +33,8 @@ void ScanTclSuite(const fs::path& root, std::span<const fs::path> files, Scan& s
   if (std::smatch server; std::regex_search(support, server, std::regex(R"(src/\w{1,40}-server)")))
     test.binary = server.str();
   scan.tests.push_back(std::move(test));
-  scan.files["csnake_blocks.tcl"] = TclBlocks();
+  // Some suites accept no unit from outside their folder.
+  scan.files["tests/csnake_blocks.tcl"] = TclBlocks();
   scan.notes.emplace_back("Each outermost block of the Tcl suite is a test. UNITS chooses the files below tests/.");
 }
 

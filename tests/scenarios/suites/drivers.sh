@@ -31,7 +31,9 @@ END
 cat >tests/test_helper.tcl <<'END'
 source tests/support/server.tcl
 exec rm tests/tmp/kept
-source tests/[dict get $argv --single].tcl
+set unit [dict get $argv --single]
+if {[string match ../* $unit]} { error "$unit is outside the suite" }
+source tests/$unit.tcl
 END
 echo 'foreach n {1 2} { start_server {} { test nested {incr n} } }' >tests/integration/apart.tcl
 echo 'start_server {} { set shared 1 }; set shared' >tests/integration/joined.tcl
