@@ -121,6 +121,20 @@ Result<void> Rest(Started& started, int64_t times) {
   }
 }
 
+// An instance that began late first works off its backlog. That health must not become the usual one, or every healthy
+// instance would seem to be down. So its rest begins anew, until it has proved to be that much healthier for good.
+Result<void> RestAfterBacklog(Started& started, const Healthy& healthy) {
+  const runner::SoakState& state = started.system->state();
+  for (const int64_t end_ns = state.at_ns + kNoisyBaselineNs; state.at_ns < end_ns;) {
+    const model::TrialRecord record = BeginRecord(started, {started.setup}, healthy);
+    const Measures measures(record);
+    if (!record.healthy_health || kHealthLost * measures.Health(measures.before()) <= *record.healthy_health) break;
+    started.at_rest.clear();
+    if (auto good = Rest(started, 1); !good) return good;
+  }
+  return {};
+}
+
 // The usual health has to be known to within the loss that counts.
 Result<void> RestWhileNoisy(Started& started, const Healthy& healthy) {
   for (;;) {
@@ -256,7 +270,8 @@ Result<void> StartOnce(const World& world, const Healthy& healthy, const std::at
   const runner::SoakState warm = started.system->state();
   if (auto good = survey != nullptr ? TakeSurvey(started, healthy, *survey) : Rest(started, is_light ? 2 : 1); !good)
     return good;
-  if (auto good = survey != nullptr ? RestWhileNoisy(started, healthy) : Result<void>(); !good) return good;
+  if (auto good = survey != nullptr ? RestWhileNoisy(started, healthy) : RestAfterBacklog(started, healthy); !good)
+    return good;
   started.speed = SpeedBetween(warm, started.system->state());
   started.system->FixSeats();
   const model::TrialRecord record = BeginRecord(started, {started.setup}, healthy);

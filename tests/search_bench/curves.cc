@@ -22,7 +22,8 @@ using soak::kSecond;
 constexpr int kRate = 20;
 constexpr int64_t kRows = 100;
 constexpr double kLagBound = 10;
-constexpr double kSpeed = 100;  // Of simulated time.
+constexpr double kBacklogAtS = 4;  // Within the rest before the trigger.
+constexpr double kSpeed = 100;     // Of simulated time.
 constexpr int64_t kBudgetNs = 900 * kSecond;
 
 // The server and its load, as the recorder sees them.
@@ -37,6 +38,7 @@ class Desk final : public runner::Soak {
       scale_ = static_cast<double>(launch.condition.scales.at("rows")) / kRows;
     if (shape.mean_life_s > 0) life_s_ = 10 - (shape.mean_life_s * std::log(1 - Uniform()));
     is_struck_ = (shape.one_in == 1 || dice_.OneIn(shape.one_in)) && scale_ >= shape.struck_from_scale;
+    if (shape.backlog_s > 0 && dice_.OneIn(3)) backlog_ = shape.backlog_s * kRate;
     for (const Activity one : {Activity::kConnect, Activity::kMessage, Activity::kWrite, Activity::kLogLine})
       Count(one, 0);
   }
@@ -110,6 +112,7 @@ class Desk final : public runner::Soak {
     if (shape_.logs_work && restarted_s_)
       Count(Activity::kWrite, 50), Count(Activity::kLogLine, 1), log_.Add("info: wrote #");
     if (at_ns_ % kSecond != 0) return;
+    if (AgeS() >= kBacklogAtS) answered_ += std::exchange(backlog_, 0);
     health_ = std::exchange(answered_, 0);
     health_at_ns_ = at_ns_;
   }
@@ -126,6 +129,7 @@ class Desk final : public runner::Soak {
   std::optional<double> health_;
   std::optional<double> restarted_s_;
   double answered_ = 0;
+  double backlog_ = 0;
   runner::LogTally log_;
   std::map<store::Monitor, uint64_t> counts_;
 };
@@ -134,10 +138,12 @@ Target TargetOf(const Shape& shape, uint64_t seed) {
   const bool has_scale = shape.HasScale();
   Target target{.config = LoadConfig(fmt::format(
                     "version: 1\nsoaks:\n- name: curve\n  run: [load{}]\n  health: 'served: {{number}}'\n  warmup: 1s\n"
-                    "  servers: [{{name: desk, run: [server, '{{dir}}'], auto_events: [restart]}}]\n"
+                    "  servers: [{{name: desk, run: [server, '{{dir}}'], auto_events: [{}]}}]\n"
                     "  signals: [{{name: lag, line: 'lag: {{number}}', at_most: {}}}]\n  conditions: [{}]\n{}",
-                    has_scale ? ", '{rows}'" : "", kLagBound, has_scale ? "scales" : "",
-                    has_scale ? fmt::format("  scales: {{rows: {}}}\n", kRows) : "")),
+                    has_scale ? ", '{rows}'" : "",
+                    // Only a later instance can suffer from what an earlier one has taught.
+                    shape.backlog_s > 0 ? "restart, crash, stop, pause" : "restart", kLagBound,
+                    has_scale ? "scales" : "", has_scale ? fmt::format("  scales: {{rows: {}}}\n", kRows) : "")),
                 .start = [&shape](const config::Soak&, const Launch& launch,
                                   int64_t& spent_ns) { return std::make_unique<Desk>(shape, launch, spent_ns); },
                 .seed = seed};

@@ -33,6 +33,8 @@ struct Shape {
   bool falls_silent = false;     // From the restart on it sends and receives nothing.
   size_t one_in = 1;             // The restart changes only one instance in so many,
   double struck_from_scale = 0;  // and above 0, only from this many times today's value of a scale on.
+  double backlog_s =
+      0;  // Above 0, one instance in three answers the requests of so long at once, soon after its start.
 
   bool HasScale() const { return fails_from_scale > 0 || struck_from_scale > 0; }
 };

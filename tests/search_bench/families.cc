@@ -83,6 +83,7 @@ std::span<const Family> Families() {
       {"catch-up", kPass, [](Dice& d) { return Shape{.lag = CatchUp(d, 20, 420)}; }},
       {"very-slow-catch-up", kPass, [](Dice& d) { return Shape{.lag = CatchUp(d, 900, 2000)}; }},
       {"steady-work", kPass, [](Dice&) { return Shape{.logs_work = true}; }},
+      {"backlog-at-start", kPass, [](Dice& d) { return Shape{.backlog_s = Any(d, 4, 20)}; }},
       {"dead", kFail, [](Dice&) { return Shape{.after = Constant(0)}; }},
       {"partial", kFail, [](Dice& d) { return Shape{.after = Constant(Any(d, 0.3, 0.85))}; }},
       {"noisy-partial", kFail, [](Dice& d) { return Shape{Noise(d), Constant(Any(d, 0.3, 0.75))}; }},
