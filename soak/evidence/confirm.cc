@@ -46,7 +46,8 @@ class Test {
         trials_(trials),
         rule_(rule),
         background_(BackgroundOf(trials)),
-        has_collapse_(rule.has_collapsed) {
+        has_collapse_(rule.has_collapsed),
+        has_old_control_(rule.has_old_control) {
     for (const Trial* trial : trials)
       if (trial->trigger == trigger && (model::Repeats(trial->role) || trial->role == TrialRole::kSweep))
         own_.push_back(trial);
@@ -59,7 +60,7 @@ class Test {
     const Trial next = Foreseen();
     Trials alike = series_.stayed;
     std::erase_if(alike, [&](const Trial* one) { return next.role == TrialRole::kConfirm && !IsBrief(*one); });
-    if (alike.empty()) alike = {&next};
+    if (alike.empty() || rule_.has_old_control) alike = {&next};
     for (const Trial* trial : trials_)
       if (IsOnClock(*trial) && trial->role == TrialRole::kControl) CountControl(*trial, alike);
     if (series_.answer == Answer::kOpen) series_.answer = Decide();
@@ -225,9 +226,9 @@ class Test {
     const int64_t oldest_ns = ControlNs(control_ns, series_.stayed);
     const int old = !has_old_control_ && !series_.stayed.empty() && (oldest_ns > control_ns || controls == 0) ? 1 : 0;
     if (repeats + controls + old == 0) ++(NeedsControl() ? controls : repeats);
-    const bool is_long =
-        plan_.clock == Clock::kReal &&
-        (plan_.setup.condition.IsNone() ? has_collapse_ : with.down > 0 && SlowsRecovery(plan_.setup.condition));
+    const bool is_long = plan_.clock == Clock::kReal &&
+                         (plan_.setup.condition.IsNone() ? has_collapse_ || rule_.is_backed
+                                                         : with.down > 0 && SlowsRecovery(plan_.setup.condition));
     if (series_.stayed.empty() && (with.of > with.down || !is_long)) {
       repeats = with.of > with.down ? RecoveriesLeft() : 1;
       controls = 0;
@@ -262,12 +263,21 @@ class Test {
   Series series_;
   Tally repeats_;  // Series::triggered without the first trial.
   bool has_collapse_;
-  bool has_old_control_ = false;  // It is healthy, and has lasted as long as each repeat that stayed down.
-  bool may_be_slow_ = false;      // A repeat was too brief to count, so the next ones are full.
+  bool has_old_control_;      // It is healthy, and has lasted as long as each repeat that stayed down.
+  bool may_be_slow_ = false;  // A repeat was too brief to count, so the next ones are full.
   int missed_ = 0;
   int unknown_ = 0;
   int unknown_controls_ = 0;
 };
+
+// What real time has to add to an outage that simulated time confirms.
+Rule AfterSimulatedTime(Rule rule) {
+  rule.stays = std::max(1, rule.stays - 1);
+  rule.controls = 1;
+  rule.is_backed = rule.has_old_control = true;
+  rule.needs_horizon = false;
+  return rule;
+}
 
 // An outage that real time has shown is gone only if real time says so, and so that has had the first trial of `real`.
 // Where it recovered, the further recoveries may come from simulated time, unless this very build has had the outage.
@@ -311,12 +321,13 @@ Series ConfirmOnBothClocks(const model::SoakSetup& setup, const model::Trigger& 
   rule.has_collapsed =
       rule.has_collapsed || std::ranges::any_of(simulated.stayed, [](const Trial* one) { return HasLostHealth(*one); });
   Series real = Confirm(setup, trigger, trials, rule);
+  const auto reproduce = [&] { return Confirm(setup, trigger, trials, AfterSimulatedTime(rule)); };
+  // Real time takes longer than all that simulated time still lacks, so it begins with the first repeat that stays down.
+  if (simulated.answer == Answer::kOpen && !simulated.stayed.empty() && !MostRecovered(simulated) &&
+      real.untriggered.down == 0 && trigger.length_ns <= kSimulatedPatientNs)
+    simulated.missing.append_range(reproduce().missing);
   if (simulated.answer == Answer::kConfirmed && real.untriggered.down == 0) {
-    rule.stays = std::max(1, rule.stays - 1);
-    rule.controls = 1;
-    rule.is_backed = true;
-    rule.needs_horizon = false;
-    real = Confirm(setup, trigger, trials, rule);
+    real = reproduce();
   } else if (real.answer != Answer::kConfirmed) {
     // Only a slow recovery in simulated time says something against what was seen in real time.
     int64_t slowest_ns = 0;

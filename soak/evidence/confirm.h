@@ -31,6 +31,9 @@ struct Rule {
   // `stays` and `controls` are enough while most instances stay down. No control may fail.
   bool is_quick = false;
   bool has_collapsed = false;  // An instance has: with another length, on another clock, or in an earlier build.
+  // Another clock has had a healthy control of full age. A control then only shows that this machine carries the load, and
+  // need not outlast a repeat whose window has grown.
+  bool has_old_control = false;
   Signature outage = {};
   std::optional<model::Clock> clock = {};  // Only trials on this clock count; absent: all.
   bool needs_horizon = false;              // A repeat has to stay down for a full window.

@@ -66,9 +66,13 @@ auto PlaceOf(const Outage* outage) {
 
 }  // namespace
 
+bool HasCollapsed(const Trial& trial) {
+  return trial.outcome == Outcome::kDown || (trial.health && !trial.health->back);
+}
+
 size_t SignsOf(const Trial& trial) {
   const bool works = FeedsSlowedLoop(trial);
-  const bool is_well = trial.outcome != Outcome::kDown && trial.health && trial.health->back &&
+  const bool is_well = trial.health && !HasCollapsed(trial) &&
                        std::ranges::none_of(trial.failures, model::IsActivity) &&
                        !(works && trial.setup.condition.recovery_ns > 0);
   return (is_well ? 0U : 1U) + (works ? 1U : 0U);

@@ -24,6 +24,9 @@ class Outages {
   std::map<const Table::Key*, std::vector<Outage>> rows_;
 };
 
+// Whether it has lost a process, or its service level is not back.
+bool HasCollapsed(const model::Trial& trial);
+
 // Whether health stayed down and the slowed loop has more to do, or one of the two; from 0 to 2. The signs of a server
 // without hooks count as health, and so does a recovery that never ends: both are far above all that it does by itself.
 size_t SignsOf(const model::Trial& trial);

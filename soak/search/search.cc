@@ -232,8 +232,9 @@ void SoakSearch::WantFollowUps(const Distinct& one) {
   const Priority priority = std::min(PriorityOf(outage), WasUnexplained(outage) ? Priority::kExplain : Priority::kLast);
   // Errors in good health mostly come from a background task, and watching them must not hold up the search for a
   // collapse. Only the first control cannot wait, because all later trials are judged against it.
-  const bool can_wait = priority == Priority::kConfirm && SignsOf(outage.first()) < 2 && Searches() &&
-                        !options_.required_first && !options_.required_only;
+  const bool can_wait = priority == Priority::kConfirm && !HasCollapsed(outage.first()) &&
+                        SignsOf(outage.first()) < 2 && Searches() && !options_.required_first &&
+                        !options_.required_only;
   const int to_verdict = outage.series.stayed.empty() ? 2 * kFresh : static_cast<int>(outage.missing.size());
   for (const TrialPlan& plan : outage.missing)
     if (can_wait && plan.clock == model::Clock::kSimulated &&
