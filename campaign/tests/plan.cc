@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <tuple>
 
 #include "campaign/tests/doses.h"
@@ -87,8 +88,8 @@ Candidates Reaching(const model::Catalogue& catalogue, std::span<const WorkloadP
       return std::tie(b.coverage, a.tie, a.profile->workload) < std::tie(a.coverage, b.tie, b.profile->workload);
     });
     // The widest, the narrowest, the second widest ...
-    for (size_t i = 1; i < candidates.size(); i += 2)
-      std::rotate(candidates.begin() + static_cast<ptrdiff_t>(i), candidates.end() - 1, candidates.end());
+    const std::vector<Candidate> sorted = candidates;
+    for (size_t i = 0; i < sorted.size(); ++i) candidates[i] = sorted[i % 2 == 0 ? i / 2 : sorted.size() - 1 - (i / 2)];
     KeepFew(fault.site, options.aim, candidates);
   }
   return reaching;
@@ -155,18 +156,17 @@ ExperimentPlan MakePlan(const model::Catalogue& catalogue, std::span<const Workl
   }
   for (const WorkloadProfile& profile : profiles)
     plan.length_ns[profile.workload] = profile.real_ns > 0 ? profile.real_ns : profile.duration_ns;
-  bool more = true;
-  for (size_t round = 0; more; ++round) {
-    more = false;
-    for (const model::Fault& fault : order) {
-      const auto& candidates = reaching.at(fault);
-      if (round >= candidates.size()) continue;
-      more = true;
-      const WorkloadProfile& profile = *candidates[round].profile;
-      for (const model::Dose& dose : DosesFor(*catalogue.Find(fault.site), profile, options.delay_max_total_ns))
-        plan.experiments.push_back({fault, dose, profile.workload});
-    }
+  // Each fault has its first test before any has its second.
+  std::vector<std::vector<model::Experiment>> rounds;
+  for (const model::Fault& fault : order) {
+    const auto& candidates = reaching.at(fault);
+    const model::Site& site = *catalogue.Find(fault.site);
+    rounds.resize(std::max(rounds.size(), candidates.size()));
+    for (const auto& [round, candidate] : std::views::zip(rounds, candidates))
+      for (const model::Dose& dose : DosesFor(site, *candidate.profile, options.delay_max_total_ns))
+        round.push_back({fault, dose, candidate.profile->workload});
   }
+  plan.experiments.assign_range(rounds | std::views::join | std::views::as_rvalue);
   for (const GrowingLoop& growing : GrowingLoops(catalogue, profiles)) {
     const model::Fault fault{growing.loop, model::Kind::kDelay};
     if (!reaching.contains(fault) || std::ranges::count(reaching.at(fault), growing.test, &Candidate::profile) == 0)
