@@ -16,6 +16,7 @@
 #include <cstring>
 #include <filesystem>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <span>
 #include <system_error>
@@ -326,12 +327,22 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
   }
   bool WaitsInRealTime(SystemThread& thread) { return !WhyReal(LookAtWait(thread)).empty(); }
 
+  // On a busy machine the keeper may have asked the relay before a thread turned to it. That wait says nothing against the
+  // program. The relay can then still run, or it has answered and the thread is no longer where it was.
+  bool SleepsInIdleSystem(SystemThread& thread) {
+    const int64_t used_ns = SystemThreads::ProcessorNs(thread);
+    const auto runs = [](SystemThread& one) { return SystemThreads::Ask(one) == Doing::kRuns; };
+    return SystemThreads::Ask(thread) == Doing::kSleeps &&
+           std::ranges::none_of(std::views::values(threads_.all()), runs) &&
+           SystemThreads::Ask(thread) == Doing::kSleeps && SystemThreads::ProcessorNs(thread) == used_ns;
+  }
+
   // A thread that has moved the clock meanwhile may have begun a wait of the library, and one that stands may be at the end
   // of a call that did not sleep. Go's runtime sleeps for a moment in a thread that has not read the clock yet.
   void RefuseIfReal(SystemThread& thread) {
     const int64_t now_ns = NowNs();
     const RawWait wait = LookAtWait(thread);
-    if (WhyReal(wait).empty() || SystemThreads::Ask(thread) != Doing::kSleeps) return;
+    if (WhyReal(wait).empty() || !SleepsInIdleSystem(thread) || LookAtWait(thread) != wait) return;
     if (IsGoProcess(*page_, thread.process) && WhyReal(GoWaitOf(thread).other).empty()) return;
     if (const int slot = csnake_find_slot(page_.get(), thread.id);
         NowNs() != now_ns || (slot >= 0 && Load(page_->slot[slot].waits) != 0))
@@ -477,9 +488,13 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     if (!refusal_.empty() || (process.name == process.checked_name && now_ns < process.check_ns)) return;
     if (std::exchange(process.checked_name, process.name) != process.name) process.seen_ns = now_ns;
     process.check_ns = now_ns + std::max(kSecond, kOlder * (now_ns - process.seen_ns));
-    std::string refusal = RefusalOf(process.id, csnake_find_slot(page_.get(), process.id) >= 0, file_, root_);
+    const auto ask = [&] {
+      return RefusalOf(process.id, csnake_find_slot(page_.get(), process.id) >= 0, file_, root_);
+    };
+    std::string refusal = ask();
     // One that has woken up meanwhile may be in the middle of an exec.
-    if (NowNs() == now_ns && SystemThreads::Ask(process) == Doing::kSleeps)
+    if (NowNs() == now_ns && (refusal.empty() ? SystemThreads::Ask(process) == Doing::kSleeps
+                                              : SleepsInIdleSystem(process) && refusal == ask()))
       refusal_ = std::move(refusal);
     else
       process.check_ns = 0;
