@@ -184,6 +184,7 @@ struct Diagnosis {
   Twin twin = Twin::kNone;
   std::vector<MissingActivity> missing = {};  // The most telling first.
   std::string waits_for = {};                 // Of kWaits: the node from which `node` gets nothing any more; or empty.
+  bool is_half_open = false;  // The connections of `node` to `waits_for` have silently lost their other end.
   std::optional<Queue> queue = {};
   // Connections that `node` worked on after their client had given up, of so many that it accepted. 0 of 0: not seen.
   int wasted = 0, wasted_of = 0;

@@ -63,7 +63,8 @@ struct InstanceSample {
   int64_t at_ns = 0;
   std::map<std::string, NodeSample> nodes = {};
   std::map<std::string, double> signals = {};
-  std::set<std::pair<std::string, std::string>> links = {};  // The first node has a connection open to the second.
+  std::set<std::pair<std::string, std::string>> links = {};      // The first node has a connection open to the second.
+  std::set<std::pair<std::string, std::string>> half_open = {};  // Of those: a fault has silently taken all other ends.
 };
 
 }  // namespace csnake::model

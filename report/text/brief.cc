@@ -107,6 +107,15 @@ std::string RoundSentence(const model::Diagnosis& diagnosis) {
                      diagnosis.rounds > 1 ? fmt::format(" {} times", diagnosis.rounds) : "");
 }
 
+std::string WaitPhrase(const model::Diagnosis& diagnosis) {
+  if (diagnosis.waits_for.empty()) return " keeps waiting (observed).";
+  const std::string peer = NodePhrase(diagnosis.waits_for);
+  if (!diagnosis.is_half_open) return " keeps waiting, and gets nothing from " + peer + " (observed).";
+  return " keeps a half-open connection to " + peer +
+         ", and no timeout has ended it (observed). Linux ends such a connection after about 15 minutes of unanswered "
+         "data, and an idle one only with keep-alive.";
+}
+
 std::string ShapeSentences(const model::Diagnosis& diagnosis) {
   const std::string node = Capital(NodePhrase(diagnosis.node));
   const std::string missing = diagnosis.missing.empty() ? "" : Capital(MissingPhrase(diagnosis.missing.front())) + ".";
@@ -117,10 +126,7 @@ std::string ShapeSentences(const model::Diagnosis& diagnosis) {
     case model::Shape::kRepeats:
       return Sentences({RoundSentence(diagnosis), FailingStepSentence(diagnosis, "It fails when")});
     case model::Shape::kWaits:
-      return Sentences(
-          {fmt::format("{} keeps waiting{} (observed).", node,
-                       diagnosis.waits_for.empty() ? "" : ", and gets nothing from " + NodePhrase(diagnosis.waits_for)),
-           FailingStepSentence(diagnosis, "As its last step,"), missing});
+      return Sentences({node + WaitPhrase(diagnosis), FailingStepSentence(diagnosis, "As its last step,"), missing});
     case model::Shape::kOverloaded:
       return Sentences({node + " is overloaded (observed).",
                         diagnosis.queue ? Capital(QueuePhrase(*diagnosis.queue)) + "." : "",

@@ -109,7 +109,10 @@ model::InstanceSample Examination::Sample(bool follows) {
   const std::map<pid_t, std::string> nodes = NodesOfProcesses();
   if (nodes.empty()) return sample;
   const std::map<uint64_t, SocketState> table = SocketTableOf(nodes.begin()->first);
-  for (const auto& [link, sockets] : OpenLinks(nodes, table)) sample.links.insert(link);
+  for (const auto& [link, sockets] : OpenLinks(nodes, table)) {
+    sample.links.insert(link);
+    if (IsRelayed() && commands_.links()->IsHalfOpen(link.first, link.second)) sample.half_open.insert(link);
+  }
   std::map<std::string, std::set<uint64_t>> sockets;
   std::map<std::string, int> sampled;
   for (const auto& [process, node] : nodes) {

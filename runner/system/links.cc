@@ -125,6 +125,12 @@ bool Links::HasDiskOf(const std::string& node) const {
   return NumberOf(node) < nodes_.size() && page_->has_disk[NumberOf(node)];
 }
 
+bool Links::IsHalfOpen(const std::string& node, const std::string& peer) {
+  if (std::max(NumberOf(node), NumberOf(peer)) == nodes_.size()) return false;
+  Tell();
+  return page_->counts[NumberOf(node)].is_half_open[NumberOf(peer)];
+}
+
 LinkCounts Links::CountsOf(const std::string& node) const {
   if (NumberOf(node) == nodes_.size()) return {};
   const relay::Counts& counts = page_->counts[NumberOf(node)];

@@ -75,6 +75,8 @@ class Links {
   bool HasLostPower() const { return has_lost_power_; }  // Any server, ever.
   bool HasDiskOf(const std::string& node) const;
   LinkCounts CountsOf(const std::string& node) const;
+  // Whether `node` has opened connections to `peer`, and the other end of each is gone without its knowing.
+  bool IsHalfOpen(const std::string& node, const std::string& peer);
   // How the two have reached each other past the relay since links have had a fault, with a remedy. Empty is the rule.
   // `slows`: the fault is a bandwidth or a delay.
   std::string BypassBetween(const std::string& one, const std::string& other, bool slows) const;

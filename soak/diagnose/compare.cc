@@ -33,6 +33,19 @@ std::string OverloadedNode(const Observed& failed, const Observed& twin, const C
   return busy.empty() && !queued.empty() && MakesProgress(failed, twin, queued) ? queued : busy;
 }
 
+// A node that only logs its failures, and no longer gets anything from a peer, suffers from a wait. That is believed if a
+// connection is half-open, or if the cure leaves the node alone.
+bool OnlyComplains(const Diagnosis& diagnosis, const std::string& node, bool has_half_open) {
+  const auto is_own_line = [&](const model::Step& one) {
+    return one.node == node && one.kind == model::StepKind::kLog;
+  };
+  const auto is_own_input = [&](const model::MissingActivity& one) {
+    return one.step.node == node && one.step.kind == model::StepKind::kReceive;
+  };
+  return std::ranges::all_of(diagnosis.failing, is_own_line) && std::ranges::any_of(diagnosis.missing, is_own_input) &&
+         (has_half_open || (diagnosis.Cure() != nullptr && diagnosis.Cure()->node != node));
+}
+
 // The load fails whenever a server is silent. So its own failures make a round only if the servers still answer.
 bool HasRound(const model::Action& action, const Repeat& marker, const Diagnosis& diagnosis) {
   const bool is_silent = std::ranges::any_of(
@@ -61,6 +74,7 @@ void CompareWithTwins(const Observed& failed, const Observed& twin, std::span<co
   diagnosis.node.clear();
   diagnosis.failing.clear();
   diagnosis.waits_for.clear();
+  diagnosis.is_half_open = false;
   const std::map<model::Action, double> usual = RatesIn(twin, twin.steady);
   std::map<size_t, Repeat> repeats = RepeatsOf(failed, usual);
   std::erase_if(repeats, [&](const auto& one) { return is_of_absent(failed.trace.actions[one.first]); });
@@ -71,13 +85,18 @@ void CompareWithTwins(const Observed& failed, const Observed& twin, std::span<co
   diagnosis.queue = QueueOf(failed, twin);
   const std::string overloaded = OverloadedNode(failed, twin, circumstances, diagnosis);
   const std::string queued = diagnosis.queue ? diagnosis.queue->node : "";
+  const auto link = HalfOpenLink(failed, diagnosis.missing);
 
   if (!circumstances.ended.empty())
     std::tie(diagnosis.shape, diagnosis.node) = std::pair(Shape::kEnded, circumstances.ended);
   else if (!overloaded.empty() && !IsOneRecovery(failed.trace, marker, diagnosis))
     std::tie(diagnosis.shape, diagnosis.node) = std::pair(Shape::kOverloaded, overloaded);
-  else if (marker != nullptr && HasRound(failed.trace.actions[marker->action], *marker, diagnosis))
+  else if (marker != nullptr && HasRound(failed.trace.actions[marker->action], *marker, diagnosis) &&
+           !OnlyComplains(diagnosis, failed.trace.actions[marker->action].node, link.has_value()))
     std::tie(diagnosis.shape, diagnosis.node) = std::pair(Shape::kRepeats, failed.trace.actions[marker->action].node);
+  else if (link)
+    std::tie(diagnosis.shape, diagnosis.node, diagnosis.waits_for, diagnosis.is_half_open) =
+        std::tuple(Shape::kWaits, link->first, link->second, true);
   else if (!queued.empty() || !diagnosis.missing.empty())
     std::tie(diagnosis.shape, diagnosis.node) =
         std::pair(Shape::kWaits, queued.empty() ? WaitingNode(failed, twin, diagnosis) : queued);
@@ -88,7 +107,7 @@ void CompareWithTwins(const Observed& failed, const Observed& twin, std::span<co
   }
   if (diagnosis.shape == Shape::kOverloaded)
     AddWaste(failed, diagnosis);
-  else if (diagnosis.shape != Shape::kWaits || queued.empty())
+  else if (diagnosis.shape != Shape::kWaits || queued.empty() || diagnosis.is_half_open)
     diagnosis.queue.reset();
   diagnosis.functions = FunctionsOf(failed, twin, diagnosis);
   diagnosis.missing.resize(std::min(diagnosis.missing.size(), kMissingShown));

@@ -65,7 +65,24 @@ std::vector<MissingActivity> MissingIn(const Observed& failed, const Observed& t
   return missing;
 }
 
-// Where both ends of a link fall silent, a node that has seen its connection end is the one to open the next.
+// A link whose traffic is seen has to be among what has stopped, because one that was always idle is harmless.
+std::optional<std::pair<std::string, std::string>> HalfOpenLink(const Observed& failed,
+                                                                std::span<const MissingActivity> missing) {
+  if (failed.samples.empty()) return std::nullopt;
+  const auto& links = failed.samples.back().half_open;
+  for (const MissingActivity& one : missing)
+    for (const auto& link : {std::pair(one.step.node, one.step.peer), std::pair(one.step.peer, one.step.node)})
+      if (links.contains(link)) return link;
+  for (const auto& link : links)
+    if (std::ranges::none_of(failed.trace.actions, [&](const Action& one) {
+          return one.node == link.first && one.kind == StepKind::kConnect;
+        }))
+      return link;
+  return std::nullopt;
+}
+
+// The experiment decides first. Where both ends of a link fall silent, a node that has seen its connection end is the one to
+// open the next.
 std::string WaitingNode(const Observed& failed, const Observed& twin, const model::Diagnosis& diagnosis) {
   std::map<std::string, double> steady, stopped;
   for (const auto& [action, activity] : SteadyIn(twin, twin.steady)) steady[action.node] += IsTraffic(action) ? 1 : 0;
@@ -84,6 +101,8 @@ std::string WaitingNode(const Observed& failed, const Observed& twin, const mode
   const int64_t late_ns = failed.watch.LaterHalf().begin_ns;
   for (const Occurrence& one : failed.In({late_ns, failed.watch.end_ns}))
     if (failed.trace.ActionOf(one).kind == StepKind::kConnect) disconnected.erase(failed.trace.ActionOf(one).node);
+  const model::Remedy* const cure = diagnosis.Cure();
+  if (cure != nullptr && stopped.contains(cure->node) && cure->kind != model::RemedyKind::kReset) return cure->node;
   return std::ranges::max_element(stopped, {},
                                   [&](const auto& named) {
                                     const auto& [node, count] = named;
@@ -130,6 +149,7 @@ void AddLastSteps(const Observed& failed, const Observed& twin, model::Diagnosis
   const auto& links = failed.samples.back().links;
   for (const MissingActivity& one : diagnosis.missing)
     if (diagnosis.waits_for.empty() && one.step.node == diagnosis.node && one.step.kind == StepKind::kReceive &&
+        one.step.peer != one.step.node &&
         (links.contains({one.step.node, one.step.peer}) || links.contains({one.step.peer, one.step.node})))
       diagnosis.waits_for = one.step.peer;
   if (diagnosis.waits_for.empty())

@@ -97,6 +97,7 @@ void Copy(Copying& io, model::Diagnosis& value, schema::Diagnosis& stored) {
   CSNAKE_FIELD(twin);
   CSNAKE_FIELD(missing);
   CSNAKE_FIELD(waits_for);
+  CSNAKE_FIELD(is_half_open);
   CSNAKE_FIELD(queue);
   CSNAKE_FIELD(wasted);
   CSNAKE_FIELD(wasted_of);

@@ -53,6 +53,8 @@ struct Counts {
   std::atomic<uint64_t> bytes, sent_bytes, pieces, held, resets, disk[kDiskWorks], stalled, stalled_syncs, paid;
   std::atomic<uint64_t> lost, refused_writes, failed_lookups;
   std::atomic<uint8_t> bypasses[kNodesMax];  // By the node that it has called: a set of Bypass.
+  // By the node that it has called, as of the last Obey(): it holds connections to that node, and all of them are lost.
+  std::atomic<bool> is_half_open[kNodesMax];
 };
 
 struct Page {

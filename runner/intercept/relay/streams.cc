@@ -274,6 +274,17 @@ void Streams::Obey() {
     place->second.back.Obey(loop_.now_ns());
     Advance(place++);
   }
+  NoteHalfOpen();
+}
+
+void Streams::NoteHalfOpen() {
+  for (const auto& [flag, was_set] : std::exchange(half_open_, {})) *flag = false;
+  for (const auto& [inode, one] : connections_) {
+    if (one.hole || one.route.is_stale || !one.near.file) continue;
+    const auto& [from, to] = one.route.link;
+    half_open_.try_emplace(&from->counts().is_half_open[to->number], true).first->second &= one.is_lost;
+  }
+  for (const auto& [flag, is_set] : half_open_) *flag = is_set;
 }
 
 }  // namespace csnake::relay

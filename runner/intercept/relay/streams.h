@@ -83,6 +83,7 @@ class Streams {
   void Advance(Place place);
   void Close(Place place, bool resets);
   void DropAbandoned();
+  void NoteHalfOpen();
 
   Loop& loop_;
   SocketTimers& timers_;
@@ -90,6 +91,7 @@ class Streams {
   int64_t drop_ns_ = kNever;                 // When DropAbandoned() is due.
   std::map<ino_t, Connection> connections_;  // By the caller's socket.
   std::set<std::pair<int64_t, ino_t>> wakes_;
+  std::map<std::atomic<bool>*, bool> half_open_;  // What the page says.
   std::map<std::tuple<int, Host, uint16_t>, runner::Descriptor> doors_;
   std::map<std::tuple<int, Host, uint16_t>, std::weak_ptr<runner::Descriptor>> holes_;
 };

@@ -1,7 +1,7 @@
 /* Small servers with one planted flaw each, and their load. All listen on the loopback address.
  *
  *   cluster leader PORT
- *   cluster follower PORT LEADER_PORT DIR memory|file|deadlock|connection|crash|slow
+ *   cluster follower PORT LEADER_PORT DIR memory|file|deadlock|connection|patient|crash|slow
  *   cluster worker PORT
  *   cluster load PORT ATTEMPTS */
 #include <arpa/inet.h>

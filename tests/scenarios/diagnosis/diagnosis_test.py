@@ -31,6 +31,8 @@ def soak_of(flaw):
                     "run": ["./cluster", "follower", "{port:follower}", "{port:leader}", "{dir}", flaw]}]
     victim = servers[-1]["name"]
     event = {"restart": victim} if flaw == "slow" else {"pause": victim, "length": "6s"}
+    if flaw == "patient":
+        event = {"silent_loss": "leader"}
     return {"name": "pair", "servers": [{**one, "ready": {"port": one["name"]}} for one in servers],
             "run": ["./cluster", "load", f"{{port:{victim}}}", "4" if flaw == "overload" else "1"],
             "health": "answered/s: {number}", "longest_timeout": "6s", "horizon": "40s", "auto_events": [],
@@ -98,7 +100,7 @@ class Searches(unittest.TestCase):
 class Shapes(Searches):
     """These outages need no stress, so each is also confirmed in real time."""
 
-    flaws = "memory", "file", "deadlock", "connection", "crash", "overload"
+    flaws = "memory", "file", "deadlock", "connection", "patient", "crash", "overload"
     options = "--as-configured", "--event", "trigger"
 
     def test_a_round_with_its_state_in_memory(self):
@@ -137,6 +139,11 @@ class Shapes(Searches):
         diagnosis = self.diagnose("connection")
         self.check(diagnosis, "waits", "follower", ("reset", "follower"))
         self.assertEqual(diagnosis["waits_for"], "leader")
+
+    def test_a_half_open_connection(self):
+        diagnosis = self.diagnose("patient")
+        self.check(diagnosis, "waits", "follower", ("reset", "follower"))
+        self.assertIn("`follower` keeps a half-open connection to `leader`", diagnosis["sentences"]["sustains"])
 
     def test_a_crash(self):
         diagnosis = self.diagnose("crash")

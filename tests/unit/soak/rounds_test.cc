@@ -49,5 +49,37 @@ TEST(Rounds, TheFailingStepIsTheLineThatANodeLogsShortlyBeforeItGivesUp) {
   }
 }
 
+// A client asks a proxy each second. After the trigger no answer comes, and the client logs each timeout.
+model::Diagnosis DiagnosisCuredBy(const std::string& restarted) {
+  enum : uint8_t { kAnswers, kHears, kComplains };
+  constexpr int64_t kTriggerNs = 10 * kSecond, kEndNs = 100 * kSecond;
+  Observed twin{.watch = {kTriggerNs, kEndNs}, .steady = {kTriggerNs, kEndNs}};
+  twin.trace.actions = {{StepKind::kSend, "proxy", "client"},
+                        {StepKind::kReceive, "client", "proxy"},
+                        {StepKind::kLog, "client", "", "error: timed out"}};
+  Observed failed = twin;
+  failed.trigger_ns = kTriggerNs;
+  for (int64_t at_ns = 0; at_ns < kEndNs; at_ns += kSecond) {
+    const std::array<model::Occurrence, 2> answer = {
+        {{.at_ns = at_ns, .action = kAnswers, .sent = 9}, {.at_ns = at_ns, .action = kHears, .received = 9}}};
+    twin.trace.occurrences.append_range(answer);
+    if (at_ns < kTriggerNs)
+      failed.trace.occurrences.append_range(answer);
+    else if (at_ns % (5 * kSecond) == 0)
+      failed.trace.occurrences.push_back({.at_ns = at_ns, .action = kComplains});
+  }
+  model::Diagnosis diagnosis{.remedies = {{model::RemedyKind::kRestart, restarted}}, .cure = 0};
+  CompareWithTwins(failed, twin, {}, {}, diagnosis);
+  return diagnosis;
+}
+
+TEST(Rounds, TheTimeoutsOfAClientAreNoRoundIfTheCureIsElsewhere) {
+  const model::Diagnosis elsewhere = DiagnosisCuredBy("proxy"), own = DiagnosisCuredBy("client");
+  EXPECT_EQ(elsewhere.shape, model::Shape::kWaits);
+  EXPECT_EQ(elsewhere.node, "proxy");
+  EXPECT_EQ(own.shape, model::Shape::kRepeats);
+  EXPECT_EQ(own.node, "client");
+}
+
 }  // namespace
 }  // namespace csnake::soak
