@@ -6,6 +6,7 @@
 
 #include "campaign/strikes/conditions.h"
 #include "fca/strikes/explain.h"
+#include "runner/intercept/keeper/own_clocks.h"
 #include "runner/tests/test_network.h"
 
 namespace csnake::campaign {
@@ -25,6 +26,13 @@ std::unexpected<model::Error> CutOff() {
   return Fail(Code::kInterrupted, "interrupted; the same command continues where it was");
 }
 
+// Timers on such a clock lag behind simulated time, so a retry may miss its deadline only there. A strike has no second clock
+// to compare with, and many strikes share a core in real time.
+bool HasOwnClock(const runner::StrikeRun& run) {
+  return std::ranges::any_of(run.modules,
+                             [](const std::string& path) { return !runner::OwnClockOf(path, path).empty(); });
+}
+
 Result<runner::StrikeRun> RunBaseline(const StrikeSetting& setting, const runner::Target& target,
                                       runner::Instant give_up) {
   const config::Config& config = setting.config;
@@ -33,8 +41,8 @@ Result<runner::StrikeRun> RunBaseline(const StrikeSetting& setting, const runner
                                 .limit_ns = config.timeout_max_ns,
                                 .end_by = std::min(give_up, setting.end_by)};
   auto run = runner::RunStrike(config, request, setting.directories, setting.stop);
-  const bool will_do =
-      run && (run->is_cut_off || ((run->watch.has_passed || run->has_timed_out) && run->needs_real_time.empty()));
+  const bool will_do = run && (run->is_cut_off || ((run->watch.has_passed || run->has_timed_out) &&
+                                                   run->needs_real_time.empty() && !HasOwnClock(*run)));
   if (will_do || config.clock != "auto") return run;
   request.clock = model::Clock::kReal;
   return runner::RunStrike(config, request, setting.directories, setting.stop);

@@ -1,5 +1,5 @@
 #!/bin/bash
-# strikes.sh loop|others|threads|simulated: strikes in examples/stuck-join, and in variants of it.
+# strikes.sh loop|others|threads|simulated|own_clock: strikes in examples/stuck-join, and in variants of it.
 # shellcheck source=tests/scenarios/lib.sh
 source "$(dirname "$0")/../lib.sh"
 cp -r "$here/../../examples/stuck-join" "$work/project"
@@ -82,6 +82,16 @@ END
 
   printf '#!/bin/sh\nexit 1\n' >test_join.sh
   expect 3 "no strikes: join: it fails or skips itself without any event" strike
+}
+
+# The timers of a server may run on the cycle counter, which does not follow simulated time.
+own_clock() {
+  sed -i "1a echo \"\${CSNAKE_SIMULATED:+not }real\" >$work/clock" test_join.sh
+  clock_of_strike() { build; csnake run --fresh --strikes only --budget 15s >/dev/null 2>&1 || true; cat "$work/clock"; }
+  repair
+  [[ $(clock_of_strike) == "not real" ]] || die "an ordinary program is struck in real time"
+  echo 'unsigned long long Cycles(void) { return __builtin_readcyclecounter(); }' >>replica.c
+  [[ $(clock_of_strike) == real ]] || die "a program with the cycle counter is struck in simulated time"
 }
 
 # Both servers are threads of the test's own process, whose body stands in the main thread.
