@@ -34,7 +34,7 @@ std::string OverloadedNode(const Observed& failed, const Observed& twin, const C
 }
 
 // A node that only logs its failures, and no longer gets anything from a peer, suffers from a wait. That is believed if a
-// connection is half-open, or if the cure leaves the node alone.
+// connection is half-open, or if the cure treats another server.
 bool OnlyComplains(const Diagnosis& diagnosis, const std::string& node, bool has_half_open) {
   const auto is_own_line = [&](const model::Step& one) {
     return one.node == node && one.kind == model::StepKind::kLog;
@@ -42,8 +42,9 @@ bool OnlyComplains(const Diagnosis& diagnosis, const std::string& node, bool has
   const auto is_own_input = [&](const model::MissingActivity& one) {
     return one.step.node == node && one.step.kind == model::StepKind::kReceive;
   };
+  const model::Remedy* const cure = diagnosis.Cure();
   return std::ranges::all_of(diagnosis.failing, is_own_line) && std::ranges::any_of(diagnosis.missing, is_own_input) &&
-         (has_half_open || (diagnosis.Cure() != nullptr && diagnosis.Cure()->node != node));
+         (has_half_open || (cure != nullptr && !cure->node.empty() && cure->node != node));
 }
 
 // The load fails whenever a server is silent. So its own failures make a round only if the servers still answer.
