@@ -99,6 +99,7 @@ static char AfterLoss(char position) {
   FILE* const mark = HasFlaw("file") ? fopen("lost", "w") : NULL;
   if (mark) (void)fclose(mark);
   if (HasFlaw("connection")) return position == 'p' ? 'o' : 'p';
+  if (HasFlaw("patient")) return position;
   return 'x';
 }
 
