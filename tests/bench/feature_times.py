@@ -1,8 +1,8 @@
 #!/usr/bin/env -S python3 -B
 """Times each feature through each interface, on a generated input and on one that is ten times as large.
 
-Commands show the processor time of all their processes and the memory of the largest. The explorer's screens show the time
-on the clock and the memory of their page. It needs GNU time, Node.js and Chromium, and the program large_campaign in BIN.
+Commands show the processor time of all their processes and the memory of the largest. The explorer's screens show the
+time on the clock and the memory of their page. It needs GNU time, Node.js, Chromium, and large_campaign in BIN.
 """
 import argparse
 import json
