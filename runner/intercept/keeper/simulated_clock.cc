@@ -16,7 +16,6 @@
 #include <cstring>
 #include <filesystem>
 #include <optional>
-#include <ranges>
 #include <set>
 #include <span>
 #include <system_error>
@@ -26,12 +25,12 @@
 
 #include "instrument/hooks/clocks/simulated.h"
 #include "runner/intercept/keeper/core.h"
+#include "runner/intercept/keeper/follow_check.h"
 #include "runner/intercept/keeper/go_threads.h"
 #include "runner/intercept/keeper/packets.h"
 #include "runner/intercept/keeper/paused_listeners.h"
 #include "runner/intercept/keeper/preload.h"
 #include "runner/intercept/keeper/raw_waits.h"
-#include "runner/intercept/keeper/refusals.h"
 #include "runner/intercept/keeper/threads.h"
 #include "runner/process/process_tree.h"
 #include "runner/process/shared_page.h"
@@ -59,7 +58,6 @@ constexpr int64_t kRestTimes = 20;           // and the next one comes after so 
 constexpr int64_t kCreditNs = 400'000'000;   // So much of that rest is waived where losses are rare.
 constexpr int64_t kPrintNs = 100'000;        // For a program to fill its pipe again.
 constexpr int kChecksWhenPreempted = 3;      // In a row. A check of very many threads is always preempted.
-constexpr int64_t kRawWaitsNs = 50'000'000;  // Between two looks for waits that bypass the library.
 constexpr int64_t kNever = INT64_MAX / 2;
 constexpr off_t kTicksAt = offsetof(csnake_simulated, tick_ns);
 
@@ -102,9 +100,9 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
   Keeper(std::string file, ClockLibrary library, std::string root, Page page, SystemThreads threads)
       : file_(std::move(file)),
         library_(std::move(library)),
-        root_(std::move(root)),
         page_(std::move(page)),
-        threads_(std::move(threads)) {
+        threads_(std::move(threads)),
+        follows_(file_, std::move(root), *page_, threads_) {
     page_->now_ns = page_->horizon_ns = begin_ns_;
     page_->wall_lead_ns =
         std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count() - RealNs();
@@ -154,16 +152,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     CallObservers();
   }
 
-  std::string Refusal() const override {
-    ExcuseGoPeer(*page_, threads_);
-    // A server without the library has not noted its ports, so its clients take it for an outsider.
-    if (Load(page_->refusal) == CSNAKE_TALKS_TO_OUTSIDE)
-      if (std::string peer = refusal_.empty() ? RefusalAmong(threads_, file_, root_) : refusal_; !peer.empty())
-        return peer;
-    if (std::string own = RefusalIn(*page_, root_); !own.empty()) return own;
-    return refusal_.empty() && !threads_.failure().empty() ? "the system keeps real time, because " + threads_.failure()
-                                                           : refusal_;
-  }
+  std::string Refusal() const override { return follows_.Refusal(); }
 
   std::vector<std::string> RealTimers() const override {
     std::vector<std::string> timers;
@@ -221,7 +210,8 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     if (!Replace(page_->deadline_ns[slot], state, CSNAKE_WAKING)) return;
     csnake_set_bit(page_->active, slot);
     const bool lives = tgkill(thread.process, thread.id, CSNAKE_WAKE_SIGNAL) == 0;
-    if (!lives && errno != ESRCH) Refuse(thread, "csnake cannot wake it: " + std::generic_category().message(errno));
+    if (!lives && errno != ESRCH)
+      follows_.Refuse(thread, "csnake cannot wake it: " + std::generic_category().message(errno));
     // The handler may have run already, and does not know which signal it got.
     if (!Replace(page_->deadline_ns[slot], CSNAKE_WAKING, sent)) Replace(page_->deadline_ns[slot], CSNAKE_WOKEN, sent);
     if (!lives) csnake_clear_bit(page_->active, slot);
@@ -300,7 +290,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
       }
       if (WaitsInGo(*page_, slot)) {
         if (const auto why = WhyReal(NoteGoWait(*page_, slot, *thread, doing)); !why.empty())
-          Refuse(*thread, std::string(why));
+          follows_.Refuse(*thread, std::string(why));
         continue;
       }
       const int64_t state = Load(page_->deadline_ns[slot]);
@@ -310,57 +300,11 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
         continue;
       }
       // A wait in real time does harm only if the clock jumps meanwhile. The relay answers a name look-up before that.
-      if (doing == Doing::kSleeps && Load(page_->slot[slot].waits) == 0 && WaitsInRealTime(*thread))
-        unchecked_ns_ = kNever, raw_waits_ns_ = 0;
+      if (doing == Doing::kSleeps && Load(page_->slot[slot].waits) == 0 && follows_.WaitsInRealTime(*thread))
+        unchecked_ns_ = kNever;
       csnake_clear_bit(page_->active, slot);
     }
     return hold;
-  }
-
-  // The thread is outside the library's waits.
-  RawWait LookAtWait(SystemThread& thread) {
-    if (!refusal_.empty() || thread.IsSupervisor()) return RawWait::kEndless;
-    const RawWait wait = RawWaitOf(thread);
-    if (SystemThread* const process = threads_.Find(thread.process); process && wait == RawWait::kDescriptors)
-      process->check_ns = std::min(process->check_ns, NowNs() + kSecond);
-    return wait;
-  }
-  bool WaitsInRealTime(SystemThread& thread) { return !WhyReal(LookAtWait(thread)).empty(); }
-
-  // On a busy machine the keeper may have asked the relay before a thread turned to it. That wait says nothing against the
-  // program. The relay can then still run, or it has answered and the thread is no longer where it was.
-  bool SleepsInIdleSystem(SystemThread& thread) {
-    const int64_t used_ns = SystemThreads::ProcessorNs(thread);
-    const auto runs = [](SystemThread& one) { return SystemThreads::Ask(one) == Doing::kRuns; };
-    return SystemThreads::Ask(thread) == Doing::kSleeps &&
-           std::ranges::none_of(std::views::values(threads_.all()), runs) &&
-           SystemThreads::Ask(thread) == Doing::kSleeps && SystemThreads::ProcessorNs(thread) == used_ns;
-  }
-
-  // A thread that has moved the clock meanwhile may have begun a wait of the library, and one that stands may be at the end
-  // of a call that did not sleep. Go's runtime sleeps for a moment in a thread that has not read the clock yet.
-  void RefuseIfReal(SystemThread& thread) {
-    const int64_t now_ns = NowNs();
-    const RawWait wait = LookAtWait(thread);
-    if (WhyReal(wait).empty() || !SleepsInIdleSystem(thread) || LookAtWait(thread) != wait) return;
-    if (IsGoProcess(*page_, thread.process) && WhyReal(GoWaitOf(thread).other).empty()) return;
-    if (const int slot = csnake_find_slot(page_.get(), thread.id);
-        NowNs() != now_ns || (slot >= 0 && Load(page_->slot[slot].waits) != 0))
-      return;
-    refusal_ = RefusalOf(thread.process, true, file_, root_);
-    Refuse(thread, std::string(WhyReal(wait)));
-  }
-
-  // AskActive() sees only the first sleep after a wait of the library, and no thread that has never called it.
-  void LookForRawWaits(int64_t to_ns) {
-    if (to_ns - raw_waits_ns_ < kRawWaitsNs) return;
-    raw_waits_ns_ = NowNs();
-    std::vector<pid_t> in_library;
-    for (const csnake_clock_slot& slot : std::span(page_->slot, SlotsUsed()))
-      if (Load(slot.waits) != 0 || Load(slot.go_read_ns) != 0) in_library.push_back(Load(slot.thread));
-    std::ranges::sort(in_library);
-    for (auto& [id, thread] : threads_.all())
-      if (!std::ranges::binary_search(in_library, id)) RefuseIfReal(thread);
   }
 
   Hold Charge(SystemThread& thread) {
@@ -386,7 +330,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     return hold;
   }
 
-  int64_t UncheckedAllNs() const { return std::ssize(threads_.all()) * kUncheckedEachNs; }
+  int64_t UncheckedAllNs() const { return std::ssize(threads_) * kUncheckedEachNs; }
   bool TrustsYields() const { return clean_checks_ >= kChecksToTrust && UncheckedAllNs() > kJumpErrorMaxNs; }
 
   // No scheduler leaves a core idle while a thread can run there, and the keeper preempts none when it wakes up. So all
@@ -427,7 +371,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     }
     // A program that has filled its pipe again since then waits for the keeper, and not for a deadline.
     if (std::exchange(has_made_room_, false)) to_ns = std::min(to_ns, now_ns + kPrintNs);
-    if (asks) LookForRawWaits(to_ns);
+    if (asks) follows_.LookForRawWaits(to_ns);
     if (!Replace(page_->now_ns, now_ns, to_ns)) return;  // A thread has run.
     unchecked_ns_ = checks ? 0 : unchecked_ns_ + (to_ns - now_ns);
     jumped_ns_ += to_ns - now_ns;
@@ -476,28 +420,9 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
       at = doing == Doing::kGone ? all.erase(at) : std::next(at);
     }
     // Only now, since a process that is still being loaded may wait for the relay.
-    for (SystemThread* const process : sleepers) CheckFollows(*process);
+    for (SystemThread* const process : sleepers) follows_.LookAtProcess(*process);
     use_.threads = all.size();
     return hold;
-  }
-
-  // A process is looked at when it has become another program, and whenever its age has grown eightfold.
-  void CheckFollows(SystemThread& process) {
-    constexpr int64_t kOlder = 7;
-    const int64_t now_ns = NowNs();
-    if (!refusal_.empty() || (process.name == process.checked_name && now_ns < process.check_ns)) return;
-    if (std::exchange(process.checked_name, process.name) != process.name) process.seen_ns = now_ns;
-    process.check_ns = now_ns + std::max(kSecond, kOlder * (now_ns - process.seen_ns));
-    const auto ask = [&] {
-      return RefusalOf(process.id, csnake_find_slot(page_.get(), process.id) >= 0, file_, root_);
-    };
-    std::string refusal = ask();
-    // One that has woken up meanwhile may be in the middle of an exec.
-    if (NowNs() == now_ns && (refusal.empty() ? SystemThreads::Ask(process) == Doing::kSleeps
-                                              : SleepsInIdleSystem(process) && refusal == ask()))
-      refusal_ = std::move(refusal);
-    else
-      process.check_ns = 0;
   }
 
   // Each connect takes a place, and mostly gives it back at once.
@@ -519,7 +444,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
       awaiting = AwaitingResend(id, inodes);
       if (awaiting) break;
     }
-    if (!awaiting && refusal_.empty()) refusal_ = "the system keeps real time, because /proc does not list its sockets";
+    if (!awaiting) follows_.RefuseSystem("/proc does not list its sockets");
     for (uint64_t& inode : std::span(page_->watched, used))
       if (const uint64_t one = Load(inode); inodes.contains(one) && !(awaiting && awaiting->contains(one)))
         Replace(inode, one, 0);
@@ -540,18 +465,14 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     });
   }
 
-  void Refuse(const SystemThread& thread, const std::string& reason) {
-    if (refusal_.empty()) refusal_ = KeepsRealTime(ProgramOf(thread.process), root_, reason, PartOf(thread.process));
-  }
-
   const std::string file_;
   const ClockLibrary library_;
-  const std::string root_;
   const Page page_;
   const Core core_;
   const Loopback loopback_;
   const int64_t begin_ns_ = RealNs();
-  mutable SystemThreads threads_;  // It only mirrors what the kernel knows.
+  SystemThreads threads_;
+  FollowCheck follows_;
   std::vector<std::weak_ptr<Observer>> observers_;
   struct {
     int64_t real_ns, simulated_ns;
@@ -560,7 +481,6 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
   int64_t clean_checks_ = 0;
   int64_t asked_ns_ = 0;  // When each thread was asked last.
   int64_t naps_from_ns_ = 0;
-  int64_t raw_waits_ns_ = 0;  // When they were looked for last.
   int64_t observed_ns_ = 0;
   bool has_made_room_ = false;  // An observer has, since the last jump.
   TablePacer pacer_;
@@ -573,7 +493,6 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
   bool has_outsider_ = false;  // A refusal stands that no Go program explains.
   bool has_lost_ = false;      // A slot may be that of a thread which has ended.
   ClockUse use_;
-  std::string refusal_;
 };
 
 }  // namespace

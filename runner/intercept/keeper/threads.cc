@@ -162,6 +162,13 @@ int64_t SystemThreads::ProcessorNs(SystemThread& thread) {
   return thread.time ? NumberIn(thread.time) : NumberIn(Open(thread, "schedstat"));
 }
 
+bool SystemThreads::SleepsInIdleSystem(SystemThread& thread) {
+  const int64_t used_ns = ProcessorNs(thread);
+  const auto runs = [](auto& one) { return Ask(one.second) == Doing::kRuns; };
+  return Ask(thread) == Doing::kSleeps && std::ranges::none_of(threads_, runs) && Ask(thread) == Doing::kSleeps &&
+         ProcessorNs(thread) == used_ns;
+}
+
 std::string SystemThreads::CallOf(SystemThread& thread) {
   std::array<char, 192> room{};
   if (!thread.call && HasFilesToSpare()) thread.call = Open(thread, "syscall");

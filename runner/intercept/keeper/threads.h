@@ -53,8 +53,13 @@ class SystemThreads {
 
   SystemThread* Find(pid_t id);  // Null: it is none of them.
   std::unordered_map<pid_t, SystemThread>& all() { return threads_; }
+  size_t size() const { return threads_.size(); }
   // Why a thread could not be watched; empty when all can.
   const std::string& failure() const { return failure_; }
+
+  // On a busy machine the keeper may have asked the relay before a thread turned to it. That wait says nothing against the
+  // program. The relay can then still run, or it has answered and the thread is no longer where it was.
+  bool SleepsInIdleSystem(SystemThread& thread);
 
   static Doing Ask(SystemThread& thread);
   static int64_t ProcessorNs(SystemThread& thread);
