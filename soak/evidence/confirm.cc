@@ -20,6 +20,10 @@ using model::TrialRole;
 // More than the longest series on both clocks. Trials that count for nothing must not keep a guard running.
 constexpr size_t kAskedMax = size_t{6} * kRepeatsMax;
 
+// A clock does not tell two plans apart, and both clocks work side by side. So real time numbers its trials from beyond
+// the longest simulated series.
+constexpr int kFirstReproduction = 100;
+
 std::string Told(const Trial& trial) {
   return std::string(model::ToName(trial.outcome)) + (trial.note.empty() ? "" : ": " + trial.note);
 }
@@ -217,6 +221,10 @@ class Test {
     }
   }
 
+  void Add(const model::Trigger& trigger, TrialRole role, int number, std::vector<model::TrialPlan>& plans) const {
+    AddPlans({plan_.setup, trigger, role, {}, rule_.first_repeat, plan_.clock}, number, trials_, plans);
+  }
+
   // Most suspicions end with their first repeat, so that goes alone. Only real time is too dear for that.
   void Plan(int64_t control_ns) {
     const Tally &with = series_.triggered, &without = series_.untriggered;
@@ -233,11 +241,9 @@ class Test {
       repeats = with.of > with.down ? RecoveriesLeft() : 1;
       controls = 0;
     }
-    AddPlans({plan_.setup, plan_.trigger, NextRole(), {}, 0, plan_.clock}, repeats, trials_, series_.missing);
-    AddPlans({plan_.setup, {.length_ns = oldest_ns}, TrialRole::kControl, {}, 0, plan_.clock}, old, trials_,
-             series_.missing);
-    AddPlans({plan_.setup, {.length_ns = control_ns}, TrialRole::kControl, {}, 0, plan_.clock}, controls - old, trials_,
-             series_.missing);
+    Add(plan_.trigger, NextRole(), repeats, series_.missing);
+    Add({.length_ns = oldest_ns}, TrialRole::kControl, old, series_.missing);
+    Add({.length_ns = control_ns}, TrialRole::kControl, controls - old, series_.missing);
     // The first repeat leads, and then they take turns with the controls.
     if (repeats > 1 && controls > 0) std::swap(series_.missing[1], series_.missing[static_cast<size_t>(repeats)]);
     if (plan_.clock == Clock::kReal && has_collapse_ && HasRecovery() && !series_.stayed.empty() && !MayStopEarly())
@@ -248,9 +254,8 @@ class Test {
   void PlanAhead(int64_t control_ns) {
     const auto [repeats, controls] = Lacking();
     std::vector<model::TrialPlan> ahead;
-    AddPlans({plan_.setup, plan_.trigger, NextRole(), {}, 0, plan_.clock}, repeats, trials_, ahead);
-    AddPlans({plan_.setup, {.length_ns = control_ns}, TrialRole::kControl, {}, 0, plan_.clock}, controls, trials_,
-             ahead);
+    Add(plan_.trigger, NextRole(), repeats, ahead);
+    Add({.length_ns = control_ns}, TrialRole::kControl, controls, ahead);
     for (const model::TrialPlan& plan : ahead)
       if (std::ranges::count(series_.missing, plan) == 0) series_.missing.push_back(plan);
   }
@@ -276,6 +281,7 @@ Rule AfterSimulatedTime(Rule rule) {
   rule.controls = 1;
   rule.is_backed = rule.has_old_control = true;
   rule.needs_horizon = false;
+  rule.first_repeat = kFirstReproduction;
   return rule;
 }
 
@@ -328,6 +334,7 @@ Series ConfirmOnBothClocks(const model::SoakSetup& setup, const model::Trigger& 
     simulated.missing.append_range(reproduce().missing);
   if (simulated.answer == Answer::kConfirmed && real.untriggered.down == 0) {
     real = reproduce();
+    real.awaits_real_time = real.answer == Answer::kOpen;
   } else if (real.answer != Answer::kConfirmed) {
     // Only a slow recovery in simulated time says something against what was seen in real time.
     int64_t slowest_ns = 0;

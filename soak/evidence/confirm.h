@@ -38,6 +38,7 @@ struct Rule {
   std::optional<model::Clock> clock = {};  // Only trials on this clock count; absent: all.
   bool needs_horizon = false;              // A repeat has to stay down for a full window.
   Allowance allowance = {};                // It tells how long controls will have to be.
+  int first_repeat = 0;                    // The lowest number of a trial that it asks for.
 };
 
 // For an outage of an earlier build, in whatever form it comes back.
@@ -65,7 +66,8 @@ struct Series {
   Trials controls = {};  // Those that count: as long as all of `stayed`; in real time, not older than the outage.
   Tally triggered = {};  // With the system that first showed the outage, and on both clocks.
   Tally untriggered = {};
-  std::string why = {};  // Of kLost and kUnclear.
+  std::string why = {};           // Of kLost and kUnclear.
+  bool awaits_real_time = false;  // Of kOpen: simulated time has confirmed the outage.
 };
 
 inline bool MostRecovered(const Series& series) { return 2 * series.triggered.down < series.triggered.of; }

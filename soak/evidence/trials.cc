@@ -120,7 +120,7 @@ void AddPlans(model::TrialPlan plan, int number, const Trials& trials, std::vect
   for (const Trial* trial : trials)
     if (trial->role == plan.role && trial->trigger == plan.trigger && trial->knocked_out == plan.knocked_out)
       taken.insert(trial->repeat);
-  for (plan.repeat = 0; number > 0; ++plan.repeat) {
+  for (; number > 0; ++plan.repeat) {
     if (taken.contains(plan.repeat)) continue;
     plans.push_back(plan);
     --number;

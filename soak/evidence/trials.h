@@ -59,8 +59,8 @@ bool Overrules(const model::Trial& other, const model::Trial& sweep);
 // What most of the trials have in a list, ordered by its mean place there.
 std::vector<model::Fault> InMost(const Trials& trials, std::vector<model::Fault> model::Trial::* list);
 
-// Adds so many plans like `plan`, with the lowest repeats that no trial has. While some of them are being made, the
-// others keep their repeats.
+// Adds so many plans like `plan`, with the lowest repeats from its own on that no trial has. While some of them are
+// being made, the others keep their repeats.
 void AddPlans(model::TrialPlan plan, int number, const Trials& trials, std::vector<model::TrialPlan>& plans);
 
 // A second; 0: it persists in none of them.

@@ -66,9 +66,7 @@ auto PlaceOf(const Outage* outage) {
 
 }  // namespace
 
-bool HasCollapsed(const Trial& trial) {
-  return trial.outcome == Outcome::kDown || (trial.health && !trial.health->back);
-}
+bool HasCollapsed(const Trial& trial) { return trial.outcome == Outcome::kDown || HasLostHealth(trial); }
 
 size_t SignsOf(const Trial& trial) {
   const bool works = FeedsSlowedLoop(trial);

@@ -220,6 +220,63 @@ TEST(RealTime, ARepeatHasAFullWindowHoweverSoonAShorterPauseHasSettled) {
   EXPECT_EQ(RoleAfter(100), TrialRole::kLongWatch);
 }
 
+// Simulated time has shown a collapse after a pause of 6 s.
+class Reproduction : public testing::Test {
+ protected:
+  Reproduction() { Add({.setup = setup_, .trigger = pause_, .clock = model::Clock::kSimulated}); }
+
+  // Only the trigger keeps an instance down.
+  void Add(const model::TrialPlan& plan) {
+    const bool is_control = plan.trigger.IsNothing();
+    const model::Window window = WindowOf(plan, plan.trigger.length_ns, {});
+    trials_.push_back(&made_.emplace_back(Trial{.setup = plan.setup,
+                                                .trigger = plan.trigger,
+                                                .repeat = plan.repeat,
+                                                .outcome = is_control ? Outcome::kRecovered : Outcome::kStayed,
+                                                .watched_ns = is_control ? window.horizon_ns : window.patience_ns,
+                                                .role = plan.role,
+                                                .health = model::HealthChange{100, is_control ? 100.0 : 0, is_control},
+                                                .made_ns = std::ssize(made_),
+                                                .clock = plan.clock,
+                                                .window = window}));
+  }
+  Series Now() const { return ConfirmOnBothClocks(setup_, pause_, trials_, {}, model::Clock::kSimulated); }
+  std::vector<model::TrialPlan> MissingIn(model::Clock clock) const {
+    std::vector<model::TrialPlan> plans = Now().missing;
+    std::erase_if(plans, [&](const model::TrialPlan& plan) { return plan.clock != clock; });
+    return plans;
+  }
+  void FinishSimulatedTime() {
+    for (int round = 0; round < kRepeatsMax; ++round)
+      for (const model::TrialPlan& plan : MissingIn(model::Clock::kSimulated)) Add(plan);
+  }
+
+  const model::SoakSetup setup_{"s", {}};
+  const model::Trigger pause_{.event = "pause a", .length_ns = 6 * kSecond};
+  std::deque<Trial> made_;
+  Trials trials_;
+};
+
+TEST_F(Reproduction, BeginsWithTheFirstSimulatedRepeatThatStaysDown) {
+  EXPECT_TRUE(MissingIn(model::Clock::kReal).empty());
+  Add(Now().missing.front());
+  EXPECT_FALSE(Now().awaits_real_time);
+  EXPECT_FALSE(MissingIn(model::Clock::kSimulated).empty());
+  const std::vector<model::TrialPlan> early = MissingIn(model::Clock::kReal);
+  EXPECT_EQ(early.size(), 3U);
+  for (const model::TrialPlan& plan : early) EXPECT_EQ(std::ranges::count(Now().missing, plan), 1);
+  FinishSimulatedTime();
+  EXPECT_EQ(MissingIn(model::Clock::kReal), early);
+}
+
+TEST_F(Reproduction, TakesOneRoundOfTrialsSideBySide) {
+  FinishSimulatedTime();
+  EXPECT_TRUE(Now().awaits_real_time);
+  for (const model::TrialPlan& plan : MissingIn(model::Clock::kReal)) Add(plan);
+  EXPECT_EQ(Now().answer, Answer::kConfirmed);
+  EXPECT_FALSE(Now().awaits_real_time);
+}
+
 TEST(RealTime, StormsThatHaveStarvedEachOtherTakeTurns) {
   const model::TrialPlan quiet{.setup = {"s", {}}}, storm{.setup = quiet.setup, .trigger = {.event = "restart a"}};
   Jobs jobs(2);
