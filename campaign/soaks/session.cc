@@ -425,6 +425,17 @@ class Session {
     return true;
   }
 
+  // Real time takes a minute or more to reproduce what simulated time has shown in seconds, so the user hears of it first.
+  void Announce(const Outage& outage) {
+    const SoakSetup& setup = outage.first().setup;
+    const auto after = [&] { return " after " + WordsFor(*sites_.Now(), {setup, outage.trigger}, false); };
+    if (outage.state == State::kUnconfirmed && outage.series.awaits_real_time)
+      SayOnce(Severity::kNote, NameOf(setup) + " stays down" + after() + " in simulated time; real time checks that");
+    if (outage.state != State::kDamage || !outage.missing.empty() || !outage.trigger.IsFromOutside()) return;
+    SayOnce(Severity::kNote, NameOf(setup) + " has a permanent failure" + after() + "; `csnake cycles` lists it");
+    ended_ = ended_ || options_.until_found;
+  }
+
   // Outages are announced when their ablations are made.
   void Learn(const SoakSetup& setup) {
     const SoakSearch& search = agenda_.SearchIn(setup);
@@ -435,6 +446,7 @@ class Session {
       const Outage& outage = *one.outage;
       const bool as_configured = outage.condition.IsNone();
       if (as_configured && !outage.missing.empty()) SayIfLong(outage.missing.front());  // The budget may not allow it.
+      if (as_configured && !model::IsHeldTest(setup)) Announce(outage);
       if (outage.state != State::kConfirmed || !outage.search.missing.empty()) continue;
       whole += outage.condition == setup.condition ? 1 : 0;
       ended_ = ended_ || (as_configured && (options_.until_confirmed || options_.until_found));

@@ -28,6 +28,7 @@ struct SessionOptions {
   int jobs = 0;                  // Systems that run at once; 0: what the processors can take, up to run.jobs.
   bool until_confirmed = false;  // Ends when one outage is confirmed and its ablations are made.
   // The same of a confirmed or a conditional outage, once its recovery threshold and its check at a larger size are known too.
+  // A permanent failure without stress ends it as well.
   bool until_found = false;
   std::optional<Machines> machines = {};  // Absent: this one. `jobs` is that of each.
   // It is asked whenever the store has a further outage that is confirmed and explained. True ends the session.

@@ -60,8 +60,8 @@ class SoakCommand final : public Command {
     app.add_flag("--until-confirmed", options_.session.until_confirmed,
                  "End when the first metastable failure is confirmed and its ablations are made");
     app.add_flag("--until-found", options_.session.until_found,
-                 "The same, but a conditional one ends it too, once its recovery threshold and its check at a larger "
-                 "size are known");
+                 "The same, but a permanent failure ends it too, and so does a conditional outage once its recovery "
+                 "threshold and its check at a larger size are known");
     app.add_flag("--as-configured", options_.session.sweep.as_configured,
                  "Do not search for a vulnerable state: no other rate, no injected latency, no stall of many minutes");
     AddClock(app, clock_);
