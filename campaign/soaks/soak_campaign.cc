@@ -6,8 +6,10 @@
 
 #include "campaign/analysis.h"
 #include "campaign/impact/recording.h"
+#include "campaign/impact/stale.h"
 #include "campaign/slurm/cluster.h"
 #include "campaign/soaks/diagnoses.h"
+#include "runner/process/run_directories.h"
 #include "runner/system/soak.h"
 #include "runner/tests/origin.h"
 #include "store/campaign/unexplained.h"
@@ -135,6 +137,8 @@ Result<soak::Report> RunSoaks(const config::Config& config, SoakOptions options,
 
 Result<soak::Report> DiagnoseSoaks(const config::Config& config, SoakOptions options, store::Campaign& campaign,
                                    runner::ProgressSink& sink, const std::atomic<int>& stop) {
+  // It makes no trial, so it must not forget those of another build.
+  if (auto good = impact::CheckCurrent(config, campaign); !good) return std::unexpected(good.error());
   const auto diagnose = [&](const auto& setups, soak::Sites& sites) -> Result<soak::Report> {
     const auto made = soak::DiagnoseStored(config, setups, options.session.jobs, sites, campaign, sink, stop);
     if (!made) return std::unexpected(made.error());
@@ -152,10 +156,20 @@ Result<soak::Report> DiagnoseSoaks(const config::Config& config, SoakOptions opt
 Result<std::vector<soak::NextTrial>> PreviewSoaks(const config::Config& config, SoakOptions options,
                                                   store::Campaign& campaign, runner::ProgressSink& sink,
                                                   const std::atomic<int>& stop) {
-  return WithSoaks<std::vector<soak::NextTrial>>(
-      config, options, campaign, sink, [&](const auto& setups, soak::Sites& sites) {
-        return soak::NextTrials(config, setups, options.session.sweep, sites, campaign, stop);
-      });
+  const auto preview = [&](store::Campaign& known) {
+    return WithSoaks<std::vector<soak::NextTrial>>(
+        config, options, known, sink, [&](const auto& setups, soak::Sites& sites) {
+          return soak::NextTrials(config, setups, options.session.sweep, sites, known, stop);
+        });
+  };
+  if (impact::CheckCurrent(config, campaign)) return preview(campaign);
+  // A preview must not forget the results of another build, which count again if the user takes the change back.
+  sink.OnMessage(runner::Severity::kNote, "the stored results are of another build, so this plan leaves them out");
+  const auto scratch = runner::RunDirectories::Make();
+  if (!scratch) return std::unexpected(scratch.error());
+  return store::Campaign::Open((*scratch)->path(), store::OpenMode::kWrite).and_then([&](const auto& empty) {
+    return preview(*empty);
+  });
 }
 
 void AimAt(const model::Findings& findings, size_t finding, soak::SweepOptions& sweep) {

@@ -173,7 +173,7 @@ class Languages(Searches):
 
 
 class UnderStress(Searches):
-    flaws = ("slow",)
+    flaws = "slow", "deadlock"
     options = ("--until-found",)
 
     def test_a_stress_that_only_starts_the_outage_is_no_condition(self):
@@ -183,6 +183,27 @@ class UnderStress(Searches):
         self.assertEqual(self.functions(diagnosis)[:2], ["CheckPosition", "StoreSnapshot"])
         findings = json.loads(self.output(self.call("slow", "cycles", "--json")))["clusters"]
         self.assertEqual([one["verdict"] for one in findings], ["confirmed"])
+
+    def test_a_permanent_failure_ends_the_search(self):
+        self.check(self.diagnose("deadlock"), "waits", "follower", ("restart", "follower"))
+        self.assertRegex(self.searches["deadlock"].result().stderr,
+                         r"(?s)stays down after trigger .* real time checks that.*has a permanent failure after trigger")
+        survival, = json.loads(self.output(self.call("deadlock", "cycles", "--json")))["survival"]
+        self.assertGreater(survival["trials"]["left_conditional"], 0)
+
+    def test_commands_without_trials_forget_none_of_another_build(self):
+        self.searches["slow"].result()
+        trials = self.output(self.call("slow", "runs", "--json"))
+        config = self.root / "slow/csnake.yml"
+        before = config.read_text()
+        config.write_text(before.replace('"40s"', '"50s"'))
+        plan, diagnosis = self.call("slow", "plan"), self.call("slow", "soak", "--diagnose")
+        config.write_text(before)
+        self.assertIn("pair: trigger", self.output(plan))
+        self.assertIn("of another build", plan.stderr)
+        self.assertEqual(diagnosis.returncode, 2)
+        self.assertIn("the settings of soak pair changed", diagnosis.stderr)
+        self.assertEqual(self.output(self.call("slow", "runs", "--json")), trials)
 
     def test_nothing_to_diagnose(self):
         done = self.call("unsearched", "soak", "--diagnose")
