@@ -32,7 +32,8 @@ struct Placed {
   bool is_new_to_recoveries = false;
   bool is_busy = false;
   bool leads_to_trouble = false;
-  int64_t onset_ns = 0;  // When it was first taken after the event.
+  bool could_reconnect = false;  // Of a wait.
+  int64_t onset_ns = 0;          // When it was first taken after the event.
   uint64_t hits = 0;
 };
 
@@ -215,6 +216,7 @@ class Explainer {
       std::erase_if(
           steps, [&](const Placed& one) { return one.step.node != crashed->node || one.step.kind == StepKind::kExit; });
     for (Placed& one : steps) one.step.at_ns -= failed_.bounds_ns.front();
+    if (!is_crash) NoteOpeners(steps);
     Thin(steps);
     diagnosis_.shape = is_crash ? model::Shape::kEnded : model::Shape::kWaits;
     AddFailing(std::move(steps));
@@ -225,6 +227,15 @@ class Explainer {
                                   .text = crashed->crash,
                                   .at_ns = diagnosis_.failing.empty() ? 0 : diagnosis_.failing.back().at_ns});
     diagnosis_.fails = diagnosis_.failing.size() - 1;
+  }
+
+  // Both ends notice a lost connection, but only the one that had opened it can open it again.
+  void NoteOpeners(std::vector<Placed>& steps) const {
+    std::set<std::string> openers;
+    for (const model::Action& action : failed_.trace.actions)
+      if (action.kind == StepKind::kConnect && !action.peer.empty() && action.peer != action.node)
+        openers.insert(action.node);
+    for (Placed& one : steps) one.could_reconnect = openers.contains(one.step.node);
   }
 
   static std::optional<int64_t> FirstAfter(const BranchCount& count) {
@@ -254,8 +265,8 @@ class Explainer {
     if (steps.empty()) return;
     NoteTrouble(steps);
     const auto fails = std::ranges::min_element(steps, {}, [](const Placed& one) {
-      return std::tuple(!one.departs, one.step.kind != StepKind::kBranch, !one.leads_to_trouble, one.is_busy,
-                        !one.departs_from_own, !one.is_new_to_recoveries);
+      return std::tuple(!one.could_reconnect, !one.departs, one.step.kind != StepKind::kBranch, !one.leads_to_trouble,
+                        one.is_busy, !one.departs_from_own, !one.is_new_to_recoveries);
     });
     const auto place = static_cast<size_t>(fails - steps.begin());
     Name(Why::kFails, fails->step);

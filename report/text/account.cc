@@ -75,7 +75,7 @@ std::string Title(const Catalogue& catalogue, const Confirmation& outage, bool l
   const std::optional<model::Fault> cause = model::CauseOf(outage);
   if (model::IsOfStrike(outage.setup) && outage.diagnosis && !outage.diagnosis->functions.empty()) {
     const model::Frame& frame = outage.diagnosis->functions.front().stack.front();
-    return fmt::format("{} in {}", outage.is_metastable ? "A recovery keeps failing" : "A recovery stops for good",
+    return fmt::format("{} in {}", outage.is_metastable ? "A recovery keeps failing" : "A recovery stops",
                        lasting ? Code(frame.function) : FramePhrase(frame));
   }
   if (!cause) return "The system does not recover from " + TriggerPhrase(catalogue, outage.trigger, !lasting);

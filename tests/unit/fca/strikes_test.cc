@@ -245,6 +245,18 @@ TEST_F(Strikes, ADepartureThatTheFirstRoundsLackIsNotTheFailingStep) {
   EXPECT_EQ(diagnosis.FailingStep()->stack.front().function, "HandleJoin");
 }
 
+TEST_F(Strikes, AWaitIsThatOfTheNodeWhichHadOpenedTheConnection) {
+  Watch failed;
+  failed.Takes(kLeader, At(kJoin, 0), 1, 1).Once(kReplica, kRetry);
+  (*failed).trace = {.actions = {{StepKind::kConnect, "replica", "leader"}}, .occurrences = {{.at_ns = -kSecond}}};
+  Watch control = Joined();
+  const StrikeVerdict verdict = Judge(failed);
+  const model::Diagnosis diagnosis =
+      ExplainStrike({*failed, *control, verdict, healthy_}, {}, [](const std::string&, int) { return "busy"; });
+  EXPECT_EQ(diagnosis.shape, model::Shape::kWaits);
+  EXPECT_EQ(diagnosis.node, "replica");
+}
+
 TEST(RareSteps, AreTheWakesOfRareFunctionsBetweenTheFirstLinkAndTheEnd) {
   HeldWatch baseline = *Watch(HeldWatch::State::kEnded);
   baseline.trace = {.actions = {{StepKind::kConnect, "replica", "leader"}, {StepKind::kReceive, "leader", "replica"}},
