@@ -89,6 +89,7 @@ class Phases {
     StrikeOptions& options = options_.strikes;
     options.run = options_.tests.run;
     options.budget_ns = time_ns;
+    if (options_.striking == Striking::kOnly) options.budget_strikes = budget_.runs;
     options.shard = options_.tests.aim.shard;
     options.only_again = !Explores();
     auto made = RunStrikes(config_, options, campaign_, sink_, stop_);

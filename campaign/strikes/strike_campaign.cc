@@ -7,7 +7,9 @@
 #include <deque>
 #include <future>
 #include <list>
+#include <map>
 #include <memory>
+#include <mutex>
 #include <ranges>
 #include <set>
 #include <thread>
@@ -95,16 +97,15 @@ class StrikeSearch {
 
   Result<StrikeReport> Run() {
     while (true) {
-      const bool may_start = !error_ && setting_.stop.load() < runner::kStopStarting &&
-                             steady_clock::now() < start_by_ && !(options_.until_found && report_.found > 0);
-      while (may_start && HasRoom() && StartNext()) {
+      while (MayStart() && HasRoom() && StartNext()) {
       }
       if (jobs_.empty()) {
-        report_.complete = may_start;
+        report_.complete = MayStart();
         break;
       }
       std::this_thread::sleep_for(kLookEvery);
       Collect();
+      TellOfRealTime();
       Tell();
     }
     if (report_.complete && !options_.only_again) ledger_.NoteComplete();
@@ -151,6 +152,12 @@ class StrikeSearch {
     report_.listed = waiting_.size();
   }
 
+  bool MayStart() const {
+    return !error_ && setting_.stop.load() < runner::kStopStarting && steady_clock::now() < start_by_ &&
+           (options_.budget_strikes == 0 || started_ < options_.budget_strikes) &&
+           !(options_.until_found && report_.found > 0);
+  }
+
   bool HasRoom() const {
     int shares = 0;
     for (const Job& job : jobs_) shares += job.shares;
@@ -186,7 +193,11 @@ class StrikeSearch {
     Start(*waiting.target, model::Clock::kSimulated, true, [this, waiting]() -> Sequel {
       const runner::Instant give_up =
           options_.budget_ns > 0 ? steady_clock::now() + nanoseconds(waiting.patience_ns) : runner::Instant::max();
-      return [this, waiting, test = TestUnderStrikes::Begin(setting_, *waiting.target, give_up)]() mutable {
+      auto begun = TestUnderStrikes::Begin(setting_, *waiting.target, give_up, [&](const std::string& why) {
+        const std::scoped_lock lock(real_time_mutex_);
+        real_time_.try_emplace(why, NameOf(*waiting.target));
+      });
+      return [this, waiting, test = std::move(begun)]() mutable {
         if (test)
           AddTest(*std::move(test));
         else if (test.error().code == Code::kInterrupted)
@@ -195,6 +206,14 @@ class StrikeSearch {
           report_.left_out[NameOf(*waiting.target)] = test.error().message;
       };
     });
+  }
+
+  void TellOfRealTime() {
+    const std::scoped_lock lock(real_time_mutex_);
+    for (auto& [why, test] : real_time_)
+      if (!test.empty())
+        sink_.OnMessage(runner::Severity::kNote,
+                        std::exchange(test, {}) + " is struck in real time, which is slow: " + why);
   }
 
   void AddTest(std::unique_ptr<TestUnderStrikes> test) {
@@ -225,6 +244,7 @@ class StrikeSearch {
   }
 
   void StartStrike(const model::Strike& strike) {
+    ++started_;
     TestUnderStrikes& test = *known_.at(strike.test).test;
     latest_ = {.place = strike.test, .event = TriggerOfStrike(*catalogue_, strike).event};
     std::vector<fca::Outcomes> known;
@@ -337,9 +357,12 @@ class StrikeSearch {
   StrikePlan plan_;
   std::vector<MadeStrike> suspects_;  // They wait for a confirmation of the same signs.
   int64_t baseline_ns_ = 0, strike_ns_ = 0;
+  int64_t started_ = 0;  // Strikes.
   runner::Attempt latest_;
   StrikeReport report_;
   std::optional<model::Error> error_;
+  std::mutex real_time_mutex_;
+  std::map<std::string, std::string> real_time_;  // By reason: its first test, until the user has been told.
   std::list<Job> jobs_;
 };
 
@@ -399,7 +422,7 @@ Result<void> RepeatStrike(const config::Config& config, const store::Campaign& c
   if (target == targets->end())
     return model::Fail(Code::kNotFound, "csnake.yml has no test named " + finding->strike.test);
   const StrikeSetting setting{config, **directories, stop};
-  const auto test = TestUnderStrikes::Begin(setting, *target, runner::Instant::max());
+  const auto test = TestUnderStrikes::Begin(setting, *target, runner::Instant::max(), [](const std::string&) {});
   if (!test) return model::Fail(test.error().code, "the test " + finding->strike.test + ": " + test.error().message);
   while (true) {
     const auto made = (*test)->Make(finding->strike);

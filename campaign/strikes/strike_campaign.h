@@ -21,7 +21,8 @@ namespace csnake::campaign {
 
 struct StrikeOptions {
   runner::RunOptions run = {};
-  int64_t budget_ns = 0;  // 0: no limit.
+  int64_t budget_ns = 0;       // 0: no limit.
+  int64_t budget_strikes = 0;  // The same. Baseline runs, controls and confirmations do not count.
   model::Shard shard = {};
   bool until_found = false;
   bool only_again = false;  // Only the strikes that made the findings of an earlier build.

@@ -28,24 +28,34 @@ std::unexpected<model::Error> CutOff() {
 
 // Timers on such a clock lag behind simulated time, so a retry may miss its deadline only there. A strike has no second clock
 // to compare with, and many strikes share a core in real time.
-bool HasOwnClock(const runner::StrikeRun& run) {
-  return std::ranges::any_of(run.modules,
-                             [](const std::string& path) { return !runner::OwnClockOf(path, path).empty(); });
+std::string OwnClockIn(const runner::StrikeRun& run) {
+  for (const std::string& path : run.modules)
+    if (std::string clock = runner::OwnClockOf(path, path); !clock.empty()) return clock;
+  return "";
+}
+
+// Empty: this run in simulated time will do.
+std::string WhyRealTime(const Result<runner::StrikeRun>& run) {
+  if (!run) return run.error().message;
+  if (run->is_cut_off) return "";
+  if (!run->needs_real_time.empty()) return run->needs_real_time;
+  return run->watch.has_passed || run->has_timed_out ? OwnClockIn(*run) : "it fails in simulated time";
 }
 
 Result<runner::StrikeRun> RunBaseline(const StrikeSetting& setting, const runner::Target& target,
-                                      runner::Instant give_up) {
+                                      runner::Instant give_up, const TestUnderStrikes::OnRealTime& on_real_time) {
   const config::Config& config = setting.config;
   runner::StrikeRequest request{.target = &target,
                                 .clock = config.clock == "real" ? model::Clock::kReal : model::Clock::kSimulated,
                                 .limit_ns = config.timeout_max_ns,
                                 .end_by = std::min(give_up, setting.end_by)};
   auto run = runner::RunStrike(config, request, setting.directories, setting.stop);
-  const bool will_do = run && (run->is_cut_off || ((run->watch.has_passed || run->has_timed_out) &&
-                                                   run->needs_real_time.empty() && !HasOwnClock(*run)));
-  if (will_do || config.clock != "auto") return run;
+  const std::string why = config.clock == "auto" ? WhyRealTime(run) : "";
+  if (why.empty()) return run;
   request.clock = model::Clock::kReal;
-  return runner::RunStrike(config, request, setting.directories, setting.stop);
+  run = runner::RunStrike(config, request, setting.directories, setting.stop);
+  if (run && (run->watch.has_passed || run->is_cut_off)) on_real_time(why);
+  return run;
 }
 
 // It has no line number and no name of a node, so it lasts from one build and one campaign to the next.
@@ -72,8 +82,9 @@ TestUnderStrikes::TestUnderStrikes(const StrikeSetting& setting, runner::Target 
       healthy_(baseline.watch) {}
 
 Result<std::unique_ptr<TestUnderStrikes>> TestUnderStrikes::Begin(const StrikeSetting& setting, runner::Target target,
-                                                                  runner::Instant give_up) {
-  const auto baseline = RunBaseline(setting, target, give_up);
+                                                                  runner::Instant give_up,
+                                                                  const OnRealTime& on_real_time) {
+  const auto baseline = RunBaseline(setting, target, give_up, on_real_time);
   if (!baseline) return std::unexpected(baseline.error());
   if (baseline->is_cut_off) return CutOff();
   if (!baseline->needs_real_time.empty()) return Fail(Code::kUnavailable, baseline->needs_real_time);

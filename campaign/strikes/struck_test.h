@@ -39,12 +39,16 @@ struct MadeStrike {
 
 class TestUnderStrikes {
  public:
+  // It gets the reason why simulated time will not do, before the minutes that a control takes in real time.
+  using OnRealTime = std::function<void(const std::string&)>;
+
   // Makes the baseline run, in simulated time if the test passes there, and one control.
   // Errors: kRedTests       it fails without any event;
   //         kNothingToTest  it has nothing to strike (says why);
   //         kInterrupted    `give_up` or the end of the setting came first; those of RunStrike().
   static model::Result<std::unique_ptr<TestUnderStrikes>> Begin(const StrikeSetting& setting, runner::Target target,
-                                                                runner::Instant give_up);
+                                                                runner::Instant give_up,
+                                                                const OnRealTime& on_real_time);
 
   // A watch ends early once it is like a control's, or shows the signs of a `known` failure.
   // Errors of both: kInterrupted; those of RunStrike().

@@ -31,6 +31,7 @@ loop() {
   repair
   build
   expect 0 "fixed" csnake gate --budget 5runs
+  expect 0 "2 strikes made now" csnake run --fresh --strikes only --budget 2runs
   # Each baseline run shows a few other steps, but what is stored is not made again.
   csnake run -v --fresh --strikes only --budget all 2>first.log | grep -q "done: no cycle found" || die "the fix has a finding"
   csnake run -v --strikes only --budget all 2>second.log >/dev/null
@@ -53,7 +54,7 @@ others() {
 
   sed -i 's/if (leader >= 0) Follow(leader);/if (leader >= 0) Follow(leader), pause();/' replica.c
   build
-  expect 0 "found: A recovery stops for good" strike --until-found
+  expect 0 "found: A recovery stops in" strike --until-found
   cp replica.good replica.c
 
   # The test itself leads the servers into a loop.
@@ -87,11 +88,12 @@ END
 # The timers of a server may run on the cycle counter, which does not follow simulated time.
 own_clock() {
   sed -i "1a echo \"\${CSNAKE_SIMULATED:+not }real\" >$work/clock" test_join.sh
-  clock_of_strike() { build; csnake run --fresh --strikes only --budget 15s >/dev/null 2>&1 || true; cat "$work/clock"; }
+  clock_of_strike() { build; csnake run --fresh --strikes only --budget 15s >"$work/said" 2>&1 || true; cat "$work/clock"; }
   repair
   [[ $(clock_of_strike) == "not real" ]] || die "an ordinary program is struck in real time"
   echo 'unsigned long long Cycles(void) { return __builtin_readcyclecounter(); }' >>replica.c
   [[ $(clock_of_strike) == real ]] || die "a program with the cycle counter is struck in simulated time"
+  grep -q "join is struck in real time, which is slow: .*replica may read the cycle counter" "$work/said" || die "no reason in: $(<"$work/said")"
 }
 
 # Both servers are threads of the test's own process, whose body stands in the main thread.
