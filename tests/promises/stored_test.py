@@ -220,6 +220,14 @@ class Servers(Recorded):
                 self.assert_findings_table_and_trials_are_the_same()
                 self.assert_baseline_knows(*ids)
 
+    def test_a_diagnosis_that_could_not_tell_a_half_open_connection_is_the_same(self):
+        self.project = servers_project(Path(self.enterContext(tempfile.TemporaryDirectory())), "half-open")
+        output(self.project, "clean")
+        for file, command in ("csnake-findings.json", "cycles"), ("runs.json", "runs"):
+            today = documents(output(self.project, command, "--json"))
+            self.assertEqual(list(differences(documents((self.project / file).read_text()), today)), [])
+        self.assert_baseline_knows("d-b05942034d68")
+
     def test_the_guard_slows_the_same_disk_in_a_new_build(self):
         for compiler, program in ("clang-22", "mirror"), (BIN / "csnake-cc", "hooked"):
             subprocess.run([compiler, "-O1", "mirror.c", "-o", program], cwd=self.project, check=True)
