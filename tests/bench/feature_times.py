@@ -158,6 +158,8 @@ def main() -> None:
     parser.add_argument("bin", type=pathlib.Path, metavar="BIN", help="the folder of the programs")
     parser.add_argument("--input", choices=INPUTS, action="append", help="only this input; repeatable")
     arguments = parser.parse_args()
+    if not (arguments.bin / "csnake").is_file():
+        parser.error(f"{arguments.bin} has no program csnake")
     os.environ["PATH"] = f"{arguments.bin.resolve()}{os.pathsep}{os.environ['PATH']}"
     for name in arguments.input or INPUTS:
         features, usual, what = INPUTS[name]
