@@ -3,7 +3,7 @@
 # and the stages of the tests.
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
-mkdir -p "$work"/{stand-ins,tree/{lint,report/explorer/{api,web},examples,build/release/{bin,lib}}}
+mkdir -p "$work"/{stand-ins,tree/{lint,report/explorer/{api,web},examples,build/{release,unoptimised}/{bin,lib}}}
 cd "$work/tree"
 cp "$here/../../dev" "$here/../../CMakePresets.json" .
 cp -r "$here/../../examples/retry-storm" examples
@@ -27,14 +27,14 @@ END
 stand_in ../stand-ins/sudo <<<'exec "$@"'
 stand_in ../stand-ins/cmake <<'END'
 [[ $1 != --version ]] || { sed -i '$d' "$CALLS"; exec echo "cmake version ${CMAKE:-4.10.1}"; }
-touch build/release/{build.ninja,compile_commands.json}
+[[ $1 != --fresh ]] || touch "build/$3"/{build.ninja,compile_commands.json}
 END
 stand_in ../stand-ins/npm <<<'mkdir -p dist'
 stand_in ../stand-ins/node <<'END'
 echo "v${NODE:-26.0.0}"
 END
 stand_in lint/run </dev/null
-stand_in build/release/bin/csnake <<'END'
+stand_in build/unoptimised/bin/csnake <<'END'
 case $3 in
   run) rm -f "$2/soaked";;
   soak) echo "a page of statistics"; touch "$2/soaked"; exit "${SOAK_EXIT:-0}";;
@@ -48,8 +48,8 @@ END
 ./dev demo >said
 called 'apt-get .* install .*clang-22 .*libgtest-dev'
 not_called 'apt-get .*(chromium|graphviz|clang-tidy|shellcheck|nodejs|benchmark)|^csnake .* score'
-called 'cmake .*--preset release -DCSNAKE_TESTS=OFF -DCSNAKE_PCH=ON'
-called 'cmake --build build/release .*--target csnake csnake-cc'
+called 'cmake .*--preset unoptimised -DCSNAKE_TESTS=OFF -DCSNAKE_PCH=ON'
+called 'cmake --build build/unoptimised .*--target csnake csnake-cc'
 ! grep -q retry_budget_ build/demo/retry-storm/src/service.cc || die "the search gets the fixed build"
 grep -q retry_budget_ build/demo/retry-storm-fixed/src/service.cc || die "the guard does not get the fixed build"
 called '^csnake .* soak c-aaaaaaaaaaaa --until-confirmed'
@@ -66,6 +66,10 @@ expect 1 "FAILED: fix" env GUARD_EXIT=1 ./dev demo
 expect 1 "Node.js 26 or later is needed, and PATH has 18.20.4" env NODE=18.20.4 ./dev demo
 expect 1 "CMake 4.4 or later is needed, and PATH has 3.25.1" env CMAKE=3.25.1 ./dev demo
 
+./dev build >said
+called 'cmake .*--preset release -DCSNAKE_TESTS=OFF -DCSNAKE_PCH=ON'
+cp build/{unoptimised,release}/bin/csnake
+
 # The lint of one file takes the build as it is, though it installs packages.
 : >"$CALLS"
 ./dev lint a.cc >said
@@ -73,7 +77,8 @@ called 'apt-get .* install .*clang-tidy-22'
 called '^run a.cc$'
 not_called '^cmake'
 
-# The programs need no package of the tests. The whole lint adds the tests with the demo's other settings, and a later demo leaves them configured.
+# The programs need no package of the tests. The whole lint adds the tests with the same other settings, and a later demo
+# takes that build as it is.
 ./dev build >said
 ./dev install "$work/my prefix" >said
 called '^cmake --install build/release --prefix /.*/my prefix$'
@@ -84,7 +89,7 @@ called 'apt-get .* install .*chromium'
 called 'cmake .*--preset release -DCSNAKE_TESTS=ON -DCSNAKE_PCH=ON'
 : >"$CALLS"
 ./dev demo >said
-not_called '--preset|^apt-get'
+not_called '--preset|^apt-get|unoptimised'
 
 rm "$CALLS" "$CALLS.installed"
 mkdir build/soak
