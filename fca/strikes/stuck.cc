@@ -65,6 +65,13 @@ bool IsCutOff(const model::Strike& strike, const Behaviour& own, std::span<const
   });
 }
 
+// A driver that does not wait for its servers may have started or ended another one by the time it is held. Inside one process
+// that shows only in a listener: connections are made here that each control keeps being refused.
+bool IsAtSamePoint(const Behaviour& own, std::span<const Behaviour> controls) {
+  if (own.churns && !own.fails_to_connect && std::ranges::all_of(controls, &Behaviour::fails_to_connect)) return false;
+  return 2 * std::ranges::count(controls, own.servers, &Behaviour::servers) >= std::ssize(controls);
+}
+
 bool IsForDebugging(const std::string& line) {
   return std::ranges::any_of(std::array{"DBG", "DEBUG", "debug", "TRACE"},
                              [&](const char* level) { return line.contains(level); });
@@ -100,10 +107,7 @@ StrikeVerdict JudgeStrike(const model::Strike& strike, const HeldWatch& watch, s
   if (!own.is_held && watch.has_passed) return {};
   const bool is_whole = own.is_held ? watch.Windows() == model::kWindowEnds.size() && healthy.HasHeldControl()
                                     : watch.state == HeldWatch::State::kDriven;
-  // A driver that does not wait for its servers may have started or ended another one by then.
-  const bool is_same_point =
-      !own.is_held || 2 * std::ranges::count(controls, own.servers, &Behaviour::servers) >= std::ssize(controls);
-  if (!is_whole || !is_same_point) return {.outcome = StrikeOutcome::kUndecided};
+  if (!is_whole || (own.is_held && !IsAtSamePoint(own, controls))) return {.outcome = StrikeOutcome::kUndecided};
   const Outcomes lasting = InAll(controls, &Behaviour::recurring);
   StrikeVerdict verdict{
       .repeated = RepeatedIn(watch, own, controls, healthy),

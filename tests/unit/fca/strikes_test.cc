@@ -146,6 +146,15 @@ TEST_F(Strikes, ARunWithOtherServersThanItsControlsDecidesNothing) {
   EXPECT_EQ(Judge(watch).outcome, StrikeOutcome::kUndecided);
 }
 
+TEST_F(Strikes, ARunWithAListenerThatItsControlsLackDecidesNothing) {
+  const model::Action refusal{StepKind::kError, "replica", "", "connect: Connection refused"};
+  controls_.clear();
+  Control(Joined().Keeps(refusal));
+  Watch watch = Refused();
+  EXPECT_EQ(Judge(watch.Keeps({StepKind::kConnect, "replica", "leader"})).outcome, StrikeOutcome::kUndecided);
+  EXPECT_EQ(Judge(watch.Keeps(refusal)).outcome, StrikeOutcome::kRepeats);
+}
+
 TEST_F(Strikes, SilenceIsAWaitUnlessARestartHasLostTheSettings) {
   EXPECT_EQ(Judge(Watch()).outcome, StrikeOutcome::kWaits);
   EXPECT_EQ(Judge(Watch(), model::EventKind::kRestart).outcome, StrikeOutcome::kRecovered);
