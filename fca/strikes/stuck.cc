@@ -65,15 +65,17 @@ bool IsCutOff(const model::Strike& strike, const Behaviour& own, std::span<const
   });
 }
 
-// A driver that does not wait for its servers may have started or ended another one by the time it is held. Inside one process
-// that shows only in a listener: connections are made here that each control keeps being refused.
+// A driver that does not wait for its servers may have started or ended another one by the time it is held. Where
+// one process has all of them, only refused connections show that.
 bool IsAtSamePoint(const Behaviour& own, std::span<const Behaviour> controls) {
-  if (own.churns && !own.fails_to_connect && std::ranges::all_of(controls, &Behaviour::fails_to_connect)) return false;
-  return 2 * std::ranges::count(controls, own.servers, &Behaviour::servers) >= std::ssize(controls);
+  const auto is_alike = [&](const Behaviour& control) {
+    return control.servers == own.servers && (own.servers > 1 || control.fails_to_connect == own.fails_to_connect);
+  };
+  return !own.is_held || 2 * std::ranges::count_if(controls, is_alike) >= std::ssize(controls);
 }
 
 bool IsForDebugging(const std::string& line) {
-  return std::ranges::any_of(std::array{"DBG", "DEBUG", "debug", "TRACE"},
+  return std::ranges::any_of(std::array{"DBG", "DEBG", "DEBUG", "debug", "TRAC"},
                              [&](const char* level) { return line.contains(level); });
 }
 
@@ -107,7 +109,7 @@ StrikeVerdict JudgeStrike(const model::Strike& strike, const HeldWatch& watch, s
   if (!own.is_held && watch.has_passed) return {};
   const bool is_whole = own.is_held ? watch.Windows() == model::kWindowEnds.size() && healthy.HasHeldControl()
                                     : watch.state == HeldWatch::State::kDriven;
-  if (!is_whole || (own.is_held && !IsAtSamePoint(own, controls))) return {.outcome = StrikeOutcome::kUndecided};
+  if (!is_whole || !IsAtSamePoint(own, controls)) return {.outcome = StrikeOutcome::kUndecided};
   const Outcomes lasting = InAll(controls, &Behaviour::recurring);
   StrikeVerdict verdict{
       .repeated = RepeatedIn(watch, own, controls, healthy),

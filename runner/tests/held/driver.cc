@@ -47,10 +47,12 @@ model::Result<bool> Driver::TryToHold(pid_t first, const ProcessTree& tree,
 // A signal would stop the servers' threads too.
 model::Result<bool> Driver::TryToHoldThread(pid_t thread) {
   if (!Sleeps(thread)) return false;
-  if (ptrace(PTRACE_SEIZE, thread, nullptr, nullptr) != 0)
+  if (ptrace(PTRACE_SEIZE, thread, nullptr, nullptr) != 0) {
+    const std::string why = std::generic_category().message(errno);
+    if (!Sleeps(thread)) return false;  // Linux also refuses a thread that has ended meanwhile.
     return model::Fail(model::Code::kUnavailable,
-                       "its body runs in the servers' own process, and ptrace cannot stop that thread: " +
-                           std::generic_category().message(errno));
+                       "its body runs in the servers' own process, and ptrace cannot stop that thread: " + why);
+  }
   traced_ = thread;
   ptrace(PTRACE_INTERRUPT, thread, nullptr, nullptr);
   int status = 0;

@@ -192,7 +192,7 @@ class StruckTest {
       if (!is_made) return std::unexpected(is_made.error());
       if (!*is_made) return State::kNotMade;
     }
-    if (!is_held_) return RunToEnd(HasHooks(first_) ? State::kDriven : State::kEnded);
+    if (!is_held_) return RunToEnd(HasHooks(first_) && !has_stalled_server_ ? State::kDriven : State::kEnded);
     Watch();
     return State::kHeld;
   }
@@ -214,11 +214,14 @@ class StruckTest {
     }
     const auto is_made = Begin(event, stopped);
     if (!is_made || !*is_made) return is_made;
+    has_stalled_server_ |= event.kind == EventKind::kStall && stopped.thread != first_;
     counts_->Release(number, event.kind == EventKind::kStall ? NowNs() + event.length_ns : 0);
     if (auto good = number == 0 ? StartWork() : Result<void>(); !good) return std::unexpected(good.error());
     // The short rest lets a stopped thread leave its hook.
     if (!Rest((driver_goes_on ? event.length_ns : 0) + (is_held_ ? 0 : kShortStepNs))) return true;
     if (auto good = Hold(request_.limit_ns); !good) return std::unexpected(good.error());
+    // A stalled driver is held at an earlier point of its test than any control.
+    if (is_held_ && event.kind == EventKind::kStall && stopped.thread == first_) return false;
     if (event.kind != EventKind::kPause || !Rest(event.length_ns)) return true;
     if (const auto process = tree_.Hold(std::exchange(paused_, 0))) process->Signal(SIGCONT);
     return true;
@@ -435,6 +438,8 @@ class StruckTest {
   std::set<pid_t> alive_;   // The servers that ran when the driver was held.
   std::set<pid_t> before_;  // Those that ran at an event before that.
   int64_t trace_due_ns_ = 0;
+  // The driver went on meanwhile. If it ends before it is held, it has run into its deadline and shows no recovery.
+  bool has_stalled_server_ = false;
   model::HeldWatch watch_;
 };
 

@@ -131,6 +131,12 @@ END
   repair
   csnake-cc -O2 both.c -o both -pthread
   expect 0 "done: no cycle found" strike
+
+  # The test gives up while its leader is stalled, and meanwhile keeps asking whether the join is done.
+  sed -i 's/^  sleep(2);$/  for (int i = 0; i < 100 \&\& !has_joined; ++i) Wait(i);/' both.c
+  sed -i 's/^int main(void) {$/static void Wait(int i) { if (i > 50) usleep(1); if (i > 51) usleep(1); if (i > 52) usleep(1); usleep(20000); }\n&/' both.c
+  csnake-cc -O2 both.c -o both -pthread
+  expect 0 "done: no cycle found" strike
 }
 
 # One thread drives a leader and a follower through a simulated network. The leader sends its snapshot only once.

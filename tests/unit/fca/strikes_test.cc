@@ -146,13 +146,20 @@ TEST_F(Strikes, ARunWithOtherServersThanItsControlsDecidesNothing) {
   EXPECT_EQ(Judge(watch).outcome, StrikeOutcome::kUndecided);
 }
 
-TEST_F(Strikes, ARunWithAListenerThatItsControlsLackDecidesNothing) {
-  const model::Action refusal{StepKind::kError, "replica", "", "connect: Connection refused"};
-  controls_.clear();
-  Control(Joined().Keeps(refusal));
-  Watch watch = Refused();
-  EXPECT_EQ(Judge(watch.Keeps({StepKind::kConnect, "replica", "leader"})).outcome, StrikeOutcome::kUndecided);
-  EXPECT_EQ(Judge(watch.Keeps(refusal)).outcome, StrikeOutcome::kRepeats);
+TEST_F(Strikes, SoDoesOneWithOtherServersInsideTheTestsProcess) {
+  const model::Action refusal{StepKind::kError, "replica", "replica", "connect: Connection refused"};
+  const auto in_one_process = [](Watch watch) {
+    (*watch).processes[kReplica].is_fork = true;
+    return watch;
+  };
+  const auto judge = [&](const Watch& control, const Watch& struck) {
+    controls_.clear();
+    Control(in_one_process(control));
+    return Judge(in_one_process(struck)).outcome;
+  };
+  EXPECT_EQ(judge(Joined(), Refused().Keeps(refusal)), StrikeOutcome::kUndecided);
+  EXPECT_EQ(judge(Joined().Keeps(refusal), Refused()), StrikeOutcome::kUndecided);
+  EXPECT_EQ(judge(Joined().Keeps(refusal), Refused().Keeps(refusal)), StrikeOutcome::kRepeats);
 }
 
 TEST_F(Strikes, SilenceIsAWaitUnlessARestartHasLostTheSettings) {
