@@ -9,6 +9,7 @@
 #include "runner/intercept/keeper/go_threads.h"
 #include "runner/intercept/keeper/preload.h"
 #include "runner/intercept/keeper/refusals.h"
+#include "runner/process/process_tree.h"
 
 namespace csnake::runner {
 namespace {
