@@ -187,7 +187,8 @@ class UnderStress(Searches):
     def test_a_permanent_failure_ends_the_search(self):
         self.check(self.diagnose("deadlock"), "waits", "follower", ("restart", "follower"))
         self.assertRegex(self.searches["deadlock"].result().stderr,
-                         r"(?s)stays down after trigger .* real time checks that.*a permanent failure after trigger")
+                         r"(?s)stays down after trigger .* real time checks that"
+                         r".*has a permanent failure after trigger")
         survival, = json.loads(self.output(self.call("deadlock", "cycles", "--json")))["survival"]
         self.assertGreater(survival["trials"]["left_conditional"], 0)
 
