@@ -1,11 +1,11 @@
 #include "runner/intercept/keeper/follow_check.h"
 
 #include <algorithm>
-#include <atomic>
 #include <span>
 #include <vector>
 
 #include "instrument/hooks/clocks/simulated.h"
+#include "runner/intercept/keeper/clock_page.h"
 #include "runner/intercept/keeper/go_threads.h"
 #include "runner/intercept/keeper/preload.h"
 #include "runner/intercept/keeper/refusals.h"
@@ -14,18 +14,20 @@
 namespace csnake::runner {
 namespace {
 
+using clock_page::Load;
+
 constexpr int64_t kFirstLookNs = 1'000'000'000;  // The least time between two looks at a process.
 constexpr int64_t kRawWaitsNs = 50'000'000;      // Between two looks for waits that bypass the library.
 
-}  // namespace
+std::string SystemKeepsRealTime(const std::string& reason) { return "the system keeps real time, because " + reason; }
 
-int64_t FollowCheck::NowNs() const { return std::atomic_ref(page_.now_ns).load(); }
+}  // namespace
 
 RawWait FollowCheck::LookAtWait(SystemThread& thread) {
   if (!refusal_.empty() || thread.IsSupervisor()) return RawWait::kEndless;
   const RawWait wait = RawWaitOf(thread);
   if (SystemThread* const process = threads_.Find(thread.process); process != nullptr && wait == RawWait::kDescriptors)
-    process->check_ns = std::min(process->check_ns, NowNs() + kFirstLookNs);
+    process->check_ns = std::min(process->check_ns, Load(page_.now_ns) + kFirstLookNs);
   return wait;
 }
 
@@ -38,12 +40,12 @@ bool FollowCheck::WaitsInRealTime(SystemThread& thread) {
 // A thread that has moved the clock meanwhile may have begun a wait of the library, and one that stands may be at the end
 // of a call that did not sleep. Go's runtime sleeps for a moment in a thread that has not read the clock yet.
 void FollowCheck::RefuseIfReal(SystemThread& thread) {
-  const int64_t now_ns = NowNs();
+  const int64_t now_ns = Load(page_.now_ns);
   const RawWait wait = LookAtWait(thread);
   if (WhyReal(wait).empty() || !threads_.SleepsInIdleSystem(thread) || LookAtWait(thread) != wait) return;
   if (IsGoProcess(page_, thread.process) && WhyReal(GoWaitOf(thread).other).empty()) return;
   if (const int slot = csnake_find_slot(&page_, thread.id);
-      NowNs() != now_ns || (slot >= 0 && std::atomic_ref(page_.slot[slot].waits).load() != 0))
+      Load(page_.now_ns) != now_ns || (slot >= 0 && Load(page_.slot[slot].waits) != 0))
     return;
   refusal_ = RefusalOf(thread.process, true, file_, root_);
   Refuse(thread, std::string(WhyReal(wait)));
@@ -51,12 +53,10 @@ void FollowCheck::RefuseIfReal(SystemThread& thread) {
 
 void FollowCheck::LookForRawWaits(int64_t to_ns) {
   if (to_ns - raw_waits_ns_ < kRawWaitsNs) return;
-  raw_waits_ns_ = NowNs();
+  raw_waits_ns_ = Load(page_.now_ns);
   std::vector<pid_t> in_library;
-  const uint32_t used = std::min<uint32_t>(std::atomic_ref(page_.slots_used).load(), CSNAKE_SLOTS);
-  for (csnake_clock_slot& slot : std::span(page_.slot, used))
-    if (std::atomic_ref(slot.waits).load() != 0 || std::atomic_ref(slot.go_read_ns).load() != 0)
-      in_library.push_back(std::atomic_ref(slot.thread).load());
+  for (csnake_clock_slot& slot : std::span(page_.slot, clock_page::SlotsUsed(page_)))
+    if (Load(slot.waits) != 0 || Load(slot.go_read_ns) != 0) in_library.push_back(Load(slot.thread));
   std::ranges::sort(in_library);
   for (auto& [id, thread] : threads_.all())
     if (!std::ranges::binary_search(in_library, id)) RefuseIfReal(thread);
@@ -64,15 +64,15 @@ void FollowCheck::LookForRawWaits(int64_t to_ns) {
 
 void FollowCheck::LookAtProcess(SystemThread& process) {
   constexpr int64_t kOlder = 7;
-  const int64_t now_ns = NowNs();
+  const int64_t now_ns = Load(page_.now_ns);
   if (!refusal_.empty() || (process.name == process.checked_name && now_ns < process.check_ns)) return;
   if (std::exchange(process.checked_name, process.name) != process.name) process.seen_ns = now_ns;
   process.check_ns = now_ns + std::max(kFirstLookNs, kOlder * (now_ns - process.seen_ns));
   const auto ask = [&] { return RefusalOf(process.id, csnake_find_slot(&page_, process.id) >= 0, file_, root_); };
   std::string refusal = ask();
   // One that has woken up meanwhile may be in the middle of an exec.
-  if (NowNs() == now_ns && (refusal.empty() ? SystemThreads::Ask(process) == Doing::kSleeps
-                                            : threads_.SleepsInIdleSystem(process) && refusal == ask()))
+  if (Load(page_.now_ns) == now_ns && (refusal.empty() ? SystemThreads::Ask(process) == Doing::kSleeps
+                                                       : threads_.SleepsInIdleSystem(process) && refusal == ask()))
     refusal_ = std::move(refusal);
   else
     process.check_ns = 0;
@@ -83,18 +83,17 @@ void FollowCheck::Refuse(const SystemThread& thread, const std::string& reason) 
 }
 
 void FollowCheck::RefuseSystem(const std::string& reason) {
-  if (refusal_.empty()) refusal_ = "the system keeps real time, because " + reason;
+  if (refusal_.empty()) refusal_ = SystemKeepsRealTime(reason);
 }
 
 std::string FollowCheck::Refusal() const {
   ExcuseGoPeer(page_, threads_);
   // A server without the library has not noted its ports, so its clients take it for an outsider.
-  if (std::atomic_ref(page_.refusal).load() == CSNAKE_TALKS_TO_OUTSIDE)
+  if (Load(page_.refusal) == CSNAKE_TALKS_TO_OUTSIDE)
     if (std::string peer = refusal_.empty() ? RefusalAmong(threads_, file_, root_) : refusal_; !peer.empty())
       return peer;
   if (std::string own = RefusalIn(page_, root_); !own.empty()) return own;
-  return refusal_.empty() && !threads_.failure().empty() ? "the system keeps real time, because " + threads_.failure()
-                                                         : refusal_;
+  return refusal_.empty() && !threads_.failure().empty() ? SystemKeepsRealTime(threads_.failure()) : refusal_;
 }
 
 }  // namespace csnake::runner

@@ -36,7 +36,6 @@ class FollowCheck {
   std::string Refusal() const;  // Empty: the system follows.
 
  private:
-  int64_t NowNs() const;
   RawWait LookAtWait(SystemThread& thread);
   void RefuseIfReal(SystemThread& thread);
 

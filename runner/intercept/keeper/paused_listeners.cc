@@ -1,11 +1,11 @@
 #include "runner/intercept/keeper/paused_listeners.h"
 
-#include <algorithm>
 #include <atomic>
 #include <span>
 #include <utility>
 
 #include "instrument/hooks/clocks/simulated.h"
+#include "runner/intercept/keeper/clock_page.h"
 #include "runner/intercept/keeper/packets.h"
 #include "runner/process/listeners.h"
 #include "runner/process/process_tree.h"
@@ -49,7 +49,7 @@ void PausedListeners::Update(std::set<pid_t> standing, SystemThreads& threads, c
 
 void PausedListeners::Take(SystemThreads& threads, csnake_simulated& page) {
   if (paused_.empty()) return;
-  const uint32_t used = std::min<uint32_t>(std::atomic_ref(page.watched_used).load(), CSNAKE_WATCHED_SOCKETS);
+  const uint32_t used = clock_page::WatchedUsed(page);
   for (uint64_t& place : std::span(page.watched, used)) {
     uint64_t socket = std::atomic_ref(place).load();
     const uint64_t port = socket >> CSNAKE_PORT_SHIFT;

@@ -24,6 +24,7 @@
 #include <vector>
 
 #include "instrument/hooks/clocks/simulated.h"
+#include "runner/intercept/keeper/clock_page.h"
 #include "runner/intercept/keeper/core.h"
 #include "runner/intercept/keeper/follow_check.h"
 #include "runner/intercept/keeper/go_threads.h"
@@ -38,6 +39,10 @@
 namespace csnake::runner {
 namespace {
 
+using clock_page::Load;
+using clock_page::SlotsUsed;
+using clock_page::Store;
+using clock_page::WatchedUsed;
 using model::Result;
 
 constexpr int64_t kSecond = 1'000'000'000;
@@ -67,16 +72,6 @@ int64_t FileClockNs() {
   timespec now{};
   clock_gettime(CLOCK_REALTIME_COARSE, &now);
   return (now.tv_sec * kSecond) + now.tv_nsec;
-}
-
-template <typename T>
-T Load(const T& field) {
-  return std::atomic_ref(const_cast<T&>(field)).load();
-}
-
-template <typename T>
-void Store(T& field, std::type_identity_t<T> value) {
-  std::atomic_ref(field).store(value);
 }
 
 template <typename T>
@@ -169,7 +164,6 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
   }
 
  private:
-  uint32_t SlotsUsed() const { return std::min<uint32_t>(Load(page_->slots_used), CSNAKE_SLOTS); }
   void Mark() { mark_ = {RealNs(), NowNs()}; }
 
   void NoteTicks() {
@@ -229,7 +223,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
   // It also notes the next deadline. A thread that sets another meanwhile has moved the clock, so no jump follows from this.
   void WakeDue(int64_t now_ns) {
     int64_t next_ns = kNever;
-    for (uint32_t slot = 0, used = SlotsUsed(); slot < used; ++slot) {
+    for (uint32_t slot = 0, used = SlotsUsed(*page_); slot < used; ++slot) {
       const int64_t deadline_ns = std::atomic_ref(page_->deadline_ns[slot]).load(std::memory_order_relaxed);
       if (deadline_ns > now_ns) next_ns = std::min(next_ns, deadline_ns);
       if (deadline_ns <= 0 || deadline_ns > now_ns) continue;
@@ -278,8 +272,8 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
   // A thread that computes may not read the clock for long, and one that sleeps may not have said so.
   Hold AskActive() {
     Hold hold = Hold::kNothing;
-    for (uint32_t left = SlotsUsed(); left > 0; --left) {
-      const uint32_t slot = turn_ = (turn_ + 1) % SlotsUsed();
+    for (uint32_t left = SlotsUsed(*page_); left > 0; --left) {
+      const uint32_t slot = turn_ = (turn_ + 1) % SlotsUsed(*page_);
       SystemThread* const thread = csnake_has_bit(page_->active, slot) != 0 ? OwnerOf(slot) : nullptr;
       if (thread == nullptr) continue;
       const Doing doing = SystemThreads::Ask(*thread);
@@ -396,7 +390,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     }
     threads_.NoteAllSleep();
     if (std::exchange(has_lost_, false))
-      for (uint32_t slot = 0; slot < SlotsUsed(); ++slot)
+      for (uint32_t slot = 0; slot < SlotsUsed(*page_); ++slot)
         if (Load(page_->slot[slot].thread) != 0) OwnerOf(slot);
     return AwaitsPackets() ? Hold::kNetwork : Hold::kNothing;
   }
@@ -427,13 +421,13 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
 
   // Each connect takes a place, and mostly gives it back at once.
   bool WatchesSocket() const {
-    const std::span used(page_->watched, std::min<uint32_t>(Load(page_->watched_used), CSNAKE_WATCHED_SOCKETS));
+    const std::span used(page_->watched, WatchedUsed(*page_));
     return std::ranges::any_of(used, [](const uint64_t& inode) { return Load(inode) != 0; });
   }
 
   bool AwaitsPackets() {
     paused_.Update(standing_, threads_, *page_);
-    const uint32_t used = std::min<uint32_t>(Load(page_->watched_used), CSNAKE_WATCHED_SOCKETS);
+    const uint32_t used = WatchedUsed(*page_);
     std::set<uint64_t> inodes(page_->watched, page_->watched + used);
     inodes.erase(0);
     const int64_t begin_ns = RealNs();
