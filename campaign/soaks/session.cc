@@ -70,6 +70,11 @@ SweepOptions SweepOf(const config::Config& config, const SessionOptions& options
   return sweep;
 }
 
+// One that is listed as a finding: its repeats are made, and no fault of a hook has caused it.
+bool IsPermanentFailure(const Outage& outage) {
+  return outage.state == State::kDamage && outage.missing.empty() && outage.trigger.IsFromOutside();
+}
+
 // What the threads share: each runs a system of its own, and takes the next task when it is done with one.
 class Session {
  public:
@@ -431,9 +436,8 @@ class Session {
     const auto after = [&] { return " after " + WordsFor(*sites_.Now(), {setup, outage.trigger}, false); };
     if (outage.state == State::kUnconfirmed && outage.series.awaits_real_time)
       SayOnce(Severity::kNote, NameOf(setup) + " stays down" + after() + " in simulated time; real time checks that");
-    if (outage.state != State::kDamage || !outage.missing.empty() || !outage.trigger.IsFromOutside()) return;
-    SayOnce(Severity::kNote, NameOf(setup) + " has a permanent failure" + after() + "; `csnake cycles` lists it");
-    ended_ = ended_ || options_.until_found;
+    if (IsPermanentFailure(outage))
+      SayOnce(Severity::kNote, NameOf(setup) + " has a permanent failure" + after() + "; `csnake cycles` lists it");
   }
 
   // Outages are announced when their ablations are made.
@@ -446,7 +450,10 @@ class Session {
       const Outage& outage = *one.outage;
       const bool as_configured = outage.condition.IsNone();
       if (as_configured && !outage.missing.empty()) SayIfLong(outage.missing.front());  // The budget may not allow it.
-      if (as_configured && !model::IsHeldTest(setup)) Announce(outage);
+      if (as_configured && !model::IsHeldTest(setup)) {
+        Announce(outage);
+        ended_ = ended_ || (options_.until_found && IsPermanentFailure(outage));
+      }
       if (outage.state != State::kConfirmed || !outage.search.missing.empty()) continue;
       whole += outage.condition == setup.condition ? 1 : 0;
       ended_ = ended_ || (as_configured && (options_.until_confirmed || options_.until_found));
