@@ -98,6 +98,8 @@ std::string Tell(const model::Catalogue& catalogue, const model::Confirmation& o
     text += fmt::format("\n  {} {}\n", account.symptom, account.cause);
   else if (model::CauseOf(outage) || outage.explanation == model::Explanation::kOpen)
     text += "\n  " + account.cause + "\n";
+  else if (const std::string advice = RebuildAdvice(catalogue, outage); !advice.empty())
+    text += "\n  " + advice + "\n";
   if (has_line) text += "  " + account.round + "\n";
   if (!has_line || telling.whole)
     text += List("These keep occurring:", account.failures, most) + List("The extra work:", account.work, most);
