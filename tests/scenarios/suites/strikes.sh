@@ -132,6 +132,12 @@ END
   csnake-cc -O2 both.c -o both -pthread
   expect 0 "done: no cycle found" strike
 
+  # The test starts its leader last, so the replica retries for ever if a stall keeps the test from that.
+  sed 's/NULL, Lead,/NULL, First,/; s/NULL, Replicate,/NULL, Lead,/; s/NULL, First,/NULL, Replicate,/
+    s/^  usleep(200000);$/  usleep(2200000);\n  if (has_joined) return 1;/' both.c >late.c
+  csnake-cc -O2 late.c -o both -pthread
+  expect 0 "done: no cycle found" strike
+
   # The test gives up while its leader is stalled, and meanwhile keeps asking whether the join is done.
   sed -i 's/^  sleep(2);$/  for (int i = 0; i < 100 \&\& !has_joined; ++i) Wait(i);/' both.c
   sed -i 's/^int main(void) {$/static void Wait(int i) { if (i > 50) usleep(1); if (i > 51) usleep(1); if (i > 52) usleep(1); usleep(20000); }\n&/' both.c
