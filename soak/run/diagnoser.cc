@@ -111,11 +111,12 @@ class Diagnosing {
     if (!relieved) return std::unexpected(relieved.error());
     relieved_ = *std::move(relieved);
     ReadFailed(*samples);
-    const int64_t horizon_ns = laboratory_.FullWindow(AsConfigured(diagnosis_.setup)).horizon_ns;
+    // A slow round may still show, so an unclear outage gets the time of a trial that does not improve.
+    const int64_t patience_ns = laboratory_.FullWindow(AsConfigured(diagnosis_.setup)).patience_ns;
     const bool is_clear = diagnosis_.shape == model::Shape::kEnded || diagnosis_.shape == model::Shape::kOverloaded ||
                           diagnosis_.rounds >= kRounds;
     // It is judged again in any case, because it may have recovered since its last verdict.
-    const auto is_down = laboratory_.StaysDown(*failed_, std::max(failed_->WatchedNs(), is_clear ? 0 : horizon_ns));
+    const auto is_down = laboratory_.StaysDown(*failed_, std::max(failed_->WatchedNs(), is_clear ? 0 : patience_ns));
     if (!is_down) return std::unexpected(is_down.error());
     if (!*is_down)
       failed_.reset();
