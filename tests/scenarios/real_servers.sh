@@ -21,7 +21,8 @@ if ! grep -q '^all is well' said || grep -qE '^(WARN|SKIP|BAD)' said; then die "
 
 if [[ $1 == redis ]]; then
   csnake soak --until-found --budget 20m >said
-  for part in "the disk of .replica. (reads|writes) only" "replica. connects" "rebuild .redis-server."; do
+  for part in "the disk of .replica. (reads|writes) only" "A round repeats every .* overcoming of output buffer limits" \
+    "rebuild .redis-server."; do
     grep -qE "$part" said || die "the finding lacks '$part': $(cat said)"
   done
   exit

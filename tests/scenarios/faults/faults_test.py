@@ -121,7 +121,7 @@ class Verdicts(unittest.TestCase):
         first = next(one for one in project.trials() if one["role"] == "sweep")
         self.assertEqual(first["outcome"], "does not come back")
         self.assertIn("`verify` ended with exit 1", first["note"])
-        self.assertRegex(project.csnake("findings"), r"(?s)permanent failures .*`verify` ended with exit 1")
+        self.assertRegex(project.csnake("findings"), r"(?s)permanent failures:\n  after .*`verify` ended with exit 1")
 
     def test_a_crash_loop_stays_down(self):
         project = Project(CLOCK, {"crash": "a", "length": "1s"}, server={"restart": "always"}, env={"FRAGILE": "1"},
