@@ -417,8 +417,10 @@ class Try {
     // The last server is the likeliest to be a replica, whose return leaves the data of the others as it is.
     std::ranges::reverse(events.begin(), std::ranges::find_if(events, keeps_data));
     checkup_.why_left = "a try begins events for only " + config::FormatDuration(kTryEventsNs);
-    for (const int64_t end_ns = state().at_ns + kTryEventsNs; const config::SoakEvent& event : events) {
-      if (state().at_ns > end_ns) break;
+    // The bound is on real time, because it only keeps the user from waiting.
+    const auto end = std::chrono::steady_clock::now() + std::chrono::nanoseconds(kTryEventsNs);
+    for (const config::SoakEvent& event : events) {
+      if (std::chrono::steady_clock::now() > end) break;
       if (auto good = CheckServers(); !good) return good;
       last_ = "the event \"" + event.name + "\"";
       EventReach& reach = checkup_.events.emplace_back(EventReach{event.name});
