@@ -31,6 +31,11 @@ std::optional<LibtoolProgram> ProgramBehind(const std::string& script) {
   const std::string_view folders = Behind(file->bytes(), " LD_LIBRARY_PATH=\"");
   for (const std::string_view folder : model::Split(folders, ':'))
     if (folder.starts_with('/')) found.library_folders.emplace_back(folder);
+  // Where the loader prefers a program's own path, the script links the program again with these folders instead.
+  constexpr std::string_view kOption = " -Wl,-rpath -Wl,";
+  for (std::string_view rest = Behind(Behind(file->bytes(), "\nrelink_command=\""), kOption); !rest.empty();
+       rest = Behind(rest, kOption))
+    found.library_folders.emplace_back(rest.substr(0, rest.find_first_of(" )")));
   return found;
 }
 
