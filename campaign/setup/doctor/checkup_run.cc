@@ -418,9 +418,9 @@ class Try {
     std::ranges::reverse(events.begin(), std::ranges::find_if(events, keeps_data));
     checkup_.why_left = "a try begins events for only " + config::FormatDuration(kTryEventsNs);
     // The bound is on real time, because it only keeps the user from waiting.
-    const auto end = std::chrono::steady_clock::now() + std::chrono::nanoseconds(kTryEventsNs);
+    const auto end = Clock::now() + std::chrono::nanoseconds(kTryEventsNs);
     for (const config::SoakEvent& event : events) {
-      if (std::chrono::steady_clock::now() > end) break;
+      if (Clock::now() > end) break;
       if (auto good = CheckServers(); !good) return good;
       last_ = "the event \"" + event.name + "\"";
       EventReach& reach = checkup_.events.emplace_back(EventReach{event.name});
