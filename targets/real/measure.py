@@ -30,11 +30,13 @@ class Finding:
     size: str = ""  # The result of the check at a larger size, if the finding needs that check.
     guard: str = ""  # Of damage: the text of its guard file.
     diagnosis: dict[str, Any] | None = None
-    awaits_diagnosis: bool = False  # This csnake makes diagnoses, and has made none for it yet.
+    awaits_diagnosis: bool = False  # This csnake will make a diagnosis of it, and has not completed that yet.
 
     def take_diagnosis(self, outage: dict[str, Any]) -> "Finding":
+        """A diagnosis is stored before its remedies are tried, and lost writes get none."""
         self.diagnosis = outage.get("diagnosis")
-        self.awaits_diagnosis = "diagnosis" in outage and self.diagnosis is None
+        gets_one = "diagnosis" in outage and not outage.get("why", "").startswith("`verify`")
+        self.awaits_diagnosis = gets_one and not (self.diagnosis and self.diagnosis.get("complete"))
         return self
 
 

@@ -149,12 +149,17 @@ class RunTest(unittest.TestCase):
     def test_the_search_does_not_stop_before_the_diagnosis(self) -> None:
         csnake = measure.CSnake(str(self.fake), self.case("a", {"endless": ""}))
         readings = [[measure.Finding("c-1", "confirmed", "", True).take_diagnosis({"diagnosis": one})]
-                    for one in (None, None, diagnosis())]
+                    for one in (None, diagnosis(complete=False), diagnosis())]
         with (mock.patch.object(measure, "POLL_S", 0.05), csnake.start("soak", "soak") as process,
               mock.patch.object(measure.CSnake, "stored_bytes", side_effect=[1, 2, 3]),
               mock.patch.object(measure.CSnake, "findings", side_effect=readings) as read):
             measure.follow(csnake, process, stop=True)
         self.assertEqual(read.call_count, 3)
+
+    def test_the_search_awaits_no_diagnosis_of_lost_writes(self) -> None:
+        for why, awaits in ("`verify` ended with exit 1", False), ("health is not back", True):
+            finding = measure.Finding("after-stop-a", "damage", "").take_diagnosis({"why": why, "diagnosis": None})
+            self.assertEqual(finding.awaits_diagnosis, awaits)
 
     def test_a_search_scores_the_diagnoses_of_the_cases_that_it_finds(self) -> None:
         self.case("good", {"findings": findings_with(diagnosis())})
