@@ -38,8 +38,9 @@ target_sources(runner_test PRIVATE stress_test.cc)
 set_source_files_properties(stress_test.cc PROPERTIES COMPILE_DEFINITIONS STRESSED="$<TARGET_FILE:stressed>")
 add_dependencies(runner_test stressed)
 
-# These cases race with the scheduler, so they run while no other test keeps the machine busy.
-set(timed_cases "*ByASlowProcessorInNewProcessesToo*:*TheFullQueueOfAPausedServer*")
+# These cases race with the scheduler, so they run while no other test keeps the machine busy. A slowed server, for
+# example, runs freely while the test waits for a core, and pays for that after the test has counted its rounds.
+set(timed_cases "*ByASlowProcessorInNewProcessesToo*:*ByASlowProcessorWhichEndsNoPause/real:*TheFullQueueOfAPausedServer*")
 set_property(TEST unit.runner APPEND PROPERTY ENVIRONMENT "GTEST_FILTER=-${timed_cases}")
 add_test(NAME unit.runner.timed COMMAND runner_test --gtest_brief=1 "--gtest_filter=${timed_cases}")
 set_tests_properties(unit.runner.timed PROPERTIES LABELS "unit;timed" RUN_SERIAL ON)
