@@ -54,6 +54,13 @@ bool HasRound(const model::Action& action, const Repeat& marker, const Diagnosis
   return !is_silent || (IsFailure(action) ? action.node != model::kLoadNode : !InvolvesLoad(action) && marker.is_paced);
 }
 
+// A failed instance may be observed for longer than its twin, which then cannot show a slower chore. So such steps make a
+// round only together with a failure.
+void ForgetPossibleChores(const model::Trace& trace, const Observed& twin, std::map<size_t, Repeat>& repeats) {
+  if (std::ranges::none_of(repeats, [&](const auto& one) { return IsFailure(trace.actions[one.first]); }))
+    std::erase_if(repeats, [&](const auto& one) { return one.second.period_ns > twin.steady.LengthNs(); });
+}
+
 void ForgetRound(Diagnosis& diagnosis) {
   diagnosis.healthy.clear();
   diagnosis.twin = model::Twin::kNone;
@@ -79,6 +86,7 @@ void CompareWithTwins(const Observed& failed, const Observed& twin, std::span<co
   const std::map<model::Action, double> usual = RatesIn(twin, twin.steady);
   std::map<size_t, Repeat> repeats = RepeatsOf(failed, usual);
   std::erase_if(repeats, [&](const auto& one) { return is_of_absent(failed.trace.actions[one.first]); });
+  ForgetPossibleChores(failed.trace, twin, repeats);
   const Repeat* const marker = Marker(failed.trace, repeats);
   if (marker != nullptr) AddRounds(failed, repeats, *marker, recoveries, usual, diagnosis);
   diagnosis.missing = MissingIn(failed, twin);

@@ -27,6 +27,8 @@ struct Chain {
   int64_t request_ns = 0;
   int64_t timeout_ns = 0;  // 0: the client logs nothing.
   size_t waiter = 0;       // Its connection to the next node stays silent after the trigger.
+  int64_t chore_ns = 0;    // The period of a line that the last node logs in any state. 0: none.
+  std::string chore_line = "checkpoint starting";
 };
 
 Chain DrawChain(Dice& dice) {
@@ -67,6 +69,9 @@ soak::Observed Observe(const Chain& chain, bool fails) {
   if (fails && chain.timeout_ns > 0)
     repeat({StepKind::kLog, chain.nodes.front(), "", "error: timed out"}, kSilentFromNs + chain.timeout_ns, kChainEndNs,
            chain.timeout_ns);
+  if (chain.chore_ns > 0)
+    repeat({StepKind::kLog, chain.nodes.back(), "", chain.chore_line}, kSilentFromNs + chain.chore_ns, kChainEndNs,
+           chain.chore_ns);
   std::ranges::stable_sort(trace.occurrences, {}, &model::Occurrence::at_ns);
   return observed;
 }
@@ -93,6 +98,28 @@ TEST(DrawnWaits, TheNodeWhoseRestartCuresIsBlamedAndNotTheClientThatComplains) {
     soak::CompareWithTwins(Observe(chain, true), Observe(chain, false), {}, {}, diagnosis);
     EXPECT_EQ(diagnosis.shape, model::Shape::kWaits) << draw;
     EXPECT_EQ(diagnosis.node, chain.nodes[chain.waiter]) << draw;
+  }
+}
+
+// The twin has ended before its first chore.
+model::Diagnosis BesideAShortTwin(const Chain& chain) {
+  soak::Observed twin = Observe(chain, false);
+  twin.watch.end_ns = twin.steady.end_ns = kSilentFromNs + (chain.chore_ns / 2);
+  std::erase_if(twin.trace.occurrences, [&](const model::Occurrence& one) { return one.at_ns >= twin.watch.end_ns; });
+  model::Diagnosis diagnosis;
+  soak::CompareWithTwins(Observe(chain, true), twin, {}, {}, diagnosis);
+  return diagnosis;
+}
+
+TEST(DrawnWaits, WhatIsTooSlowToShowInTheTwinIsARoundOnlyIfItFails) {
+  Dice dice(support::Seed());
+  for (int draw = 0; draw < kChains; ++draw) {
+    Chain chain = DrawChain(dice);
+    chain.timeout_ns = 0;
+    chain.chore_ns = static_cast<int64_t>(dice.Between(6e10, 1.8e11));
+    EXPECT_EQ(BesideAShortTwin(chain).shape, model::Shape::kWaits) << draw;
+    chain.chore_line = "error: the transfer failed";
+    EXPECT_EQ(BesideAShortTwin(chain).shape, model::Shape::kRepeats) << draw;
   }
 }
 
