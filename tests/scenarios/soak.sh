@@ -115,7 +115,7 @@ if [[ ${1:-} == tipping ]]; then
   csnake cycles >cycles
   [[ $(grep -m 1 '^c-' cycles) == *confirmed* ]] || die "$(<cycles)"
   csnake cycles --json >json
-  grep -q '"verdict":"confirmed"' json && grep -qE '"with":"([3-9])/\1","without":"0/[3-9]"' json || die "$(<json)"
+  grep -q '"verdict":"confirmed"' json && grep -qE '"with":"([3-9])/\1","with_ms":[0-9.]+,[^{}]*"without":"0/[3-9]"' json || die "$(<json)"
   grep -q '"prevented_by":\[{[^]]*"with":"0/3","keeps_firing":true' json || die "$(<json)"
   expect 0 "^ trigger" csnake show "$(prints json | head -n 1)"
   expect 0 "trial 1 of 1: stayed" csnake repro "$(prints json | head -n 1)"
