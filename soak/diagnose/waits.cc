@@ -128,6 +128,10 @@ void AddLastSteps(const Observed& failed, const Observed& twin, model::Diagnosis
   const auto is_telling = [&](const Occurrence& one) {
     const Action& action = failed.trace.ActionOf(one);
     const bool is_routine = usual.contains(InAnyNode(action));
+    // What comes later than the twin was observed may be a slow chore, unless it is a failure.
+    if (diagnosis.shape == model::Shape::kWaits && !IsFailure(action) &&
+        one.at_ns - failed.watch.begin_ns > twin.watch.LengthNs())
+      return false;
     return action.node == diagnosis.node && !served.contains(action.peer) &&
            (one.at_ns >= failed.trigger_ns || is_routine) &&
            (diagnosis.shape == model::Shape::kWaits || !is_routine || action.kind == StepKind::kLog);

@@ -123,5 +123,22 @@ TEST(DrawnWaits, WhatIsTooSlowToShowInTheTwinIsARoundOnlyIfItFails) {
   }
 }
 
+TEST(DrawnWaits, AChoreThatTheTwinCouldNotShowIsNoLastStep) {
+  Dice dice(support::Seed());
+  for (int draw = 0; draw < kChains; ++draw) {
+    const Chain chain = DrawChain(dice);
+    const auto late_ns = static_cast<int64_t>(dice.Between(1e11, 2e11));
+    soak::Observed failed = Observe(chain, true), twin = Observe(chain, false);
+    twin.watch.end_ns = twin.steady.end_ns = late_ns / 2;
+    failed.trace.occurrences.push_back({.at_ns = late_ns, .action = failed.trace.actions.size()});
+    failed.trace.actions.push_back({StepKind::kLog, chain.nodes[chain.waiter], "", chain.chore_line});
+    std::ranges::stable_sort(failed.trace.occurrences, {}, &model::Occurrence::at_ns);
+    model::Diagnosis diagnosis{.remedies = {{model::RemedyKind::kRestart, chain.nodes[chain.waiter]}}, .cure = 0};
+    soak::CompareWithTwins(failed, twin, {}, {}, diagnosis);
+    EXPECT_EQ(diagnosis.node, chain.nodes[chain.waiter]) << draw;
+    EXPECT_FALSE(std::ranges::contains(diagnosis.failing, chain.chore_line, &model::Step::text)) << draw;
+  }
+}
+
 }  // namespace
 }  // namespace csnake::search_bench
