@@ -12,3 +12,14 @@ function(csnake_preloaded name)
   set_target_properties(${name} PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_ARCHIVE_OUTPUT_DIRECTORY})
   install(TARGETS ${name} DESTINATION lib/csnake)
 endfunction()
+
+# csnake_export_versions(NAME FUNCTION...): defines the version of WITH_TIMER_VERSION (clocks/internal.h), and gives these
+# functions of condition variables the version by which ThreadSanitizer asks for them.
+function(csnake_export_versions name)
+  set(script "GLIBC_2.3.3 {};\n")
+  if(CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)
+    string(APPEND script "GLIBC_2.3.2 { ${ARGN}; };\n")
+  endif()
+  file(CONFIGURE OUTPUT versions.map CONTENT "${script}")
+  target_link_options(${name} PRIVATE -Wl,--version-script=${CMAKE_CURRENT_BINARY_DIR}/versions.map)
+endfunction()

@@ -77,6 +77,7 @@ int epoll_wait(int file, struct epoll_event* events, int most, int ms) {
 int timer_create(clockid_t clock, struct sigevent* event, timer_t* timer) {
   return NEXT_TIMER(timer_create)(BaseOf(clock), event, timer) != 0 ? -1 : NoteTimer(*timer, clock);
 }
+WITH_TIMER_VERSION(timer_create, (clockid_t clock, struct sigevent* event, timer_t* timer), (clock, event, timer));
 
 unsigned alarm(unsigned seconds) {
   struct itimerval old = {{0, 0}, {0, 0}};

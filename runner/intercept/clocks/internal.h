@@ -29,8 +29,15 @@ void* Resolve(Next* next);
 #define NEXT(name) NEXT_OF(name, 0)
 
 /* The C library of x86-64 also has functions for an older timer_t and an older pthread_cond_t. */
-#define NEXT_TIMER(name) NEXT_OF(name, "GLIBC_2.34")
+#define TIMER_VERSION "GLIBC_2.3.3"
+#define NEXT_TIMER(name) NEXT_OF(name, TIMER_VERSION)
 #define NEXT_CONDITION(name) NEXT_OF(name, "GLIBC_2.3.2")
+
+/* Exports a timer function a second time, with a version. Sanitizers and NEXT_TIMER ask for that version, and the loader
+ * then passes over a function that has none. Programs ask for various versions, so the first export keeps none. */
+#define WITH_TIMER_VERSION(name, parameters, arguments)      \
+  int name##_versioned parameters { return name arguments; } \
+  __asm__(".symver " #name "_versioned, " #name "@" TIMER_VERSION ", remove")
 
 /* For a constructor: dlsym is not safe in a signal handler. */
 void ResolveAll(void);

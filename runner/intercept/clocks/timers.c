@@ -253,16 +253,20 @@ int timer_delete(timer_t timer) {
   }
   return NEXT_TIMER(timer_delete)(timer);
 }
+WITH_TIMER_VERSION(timer_delete, (timer_t timer), (timer));
 
 int timer_settime(timer_t timer, int flags, const struct itimerspec* setting, struct itimerspec* old) {
   if (IsSetting(setting) && Exchange(kPosix, (Argument){.pointer = timer}, setting, flags & TIMER_ABSTIME, old)) return 0;
   return NEXT_TIMER(timer_settime)(timer, flags, setting, old);
 }
+WITH_TIMER_VERSION(timer_settime, (timer_t timer, int flags, const struct itimerspec* setting, struct itimerspec* old),
+                   (timer, flags, setting, old));
 
 int timer_gettime(timer_t timer, struct itimerspec* setting) {
   if (setting && Exchange(kPosix, (Argument){.pointer = timer}, NULL, 0, setting)) return 0;
   return NEXT_TIMER(timer_gettime)(timer, setting);
 }
+WITH_TIMER_VERSION(timer_gettime, (timer_t timer, struct itimerspec* setting), (timer, setting));
 
 /* After a pause, a program that counts periods asks how many it has missed. */
 int timer_getoverrun(timer_t timer) {

@@ -113,6 +113,8 @@ int timerfd_settime(int file, int flags, const struct itimerspec* setting, struc
 int timer_settime(timer_t timer, int flags, const struct itimerspec* setting, struct itimerspec* old) {
   return NEXT_TIMER(timer_settime)(timer, flags, TRUE_SETTING(setting), old);
 }
+WITH_TIMER_VERSION(timer_settime, (timer_t timer, int flags, const struct itimerspec* setting, struct itimerspec* old),
+                   (timer, flags, setting, old));
 
 /* The C++ library and Abseil wait for a futex in this way. */
 long syscall(long number, ...) {

@@ -26,6 +26,7 @@
 #include "runner/intercept/keeper/threads.h"
 #include "runner/process/descriptor.h"
 #include "runner/system/soak.h"
+#include "runner/system/wall_clocks.h"
 
 namespace csnake::runner {
 namespace {
@@ -119,6 +120,22 @@ TEST_F(Simulated, EachWaitOfAMinuteIsJumpedOverAndIsAMinuteForTheProgram) {
   const std::string output = Run({"./waits", "waits"});
   EXPECT_TRUE(output.contains("good: futex\n") && !output.contains("wrong") && !output.contains("real")) << output;
   EXPECT_LT(clock_->Use().simulated_ns, 250 * kSecond);  // The longest case waits twice for two minutes.
+}
+
+TEST_F(Simulated, EachWaitIsAMinuteOnAWallClockThatIsBehind) {
+#if __has_feature(thread_sanitizer)
+  GTEST_SKIP() << "ThreadSanitizer adds a thread that sleeps by a raw system call";
+#endif
+  config::Soak soak;
+  soak.servers.emplace_back().name = "late";
+  const WallClocks clocks = WallClocks::Make(soak, home_).value();
+  clocks.Shift("late", -3600 * kSecond);
+  Command command = CommandOf({"./waits", "waits"});
+  clocks.GiveTo("late", command);
+  EXPECT_EQ(Execute(command, kNeverStop).value().ending, model::Ending::kPassed) << TailOf(command.output, 1 << 16);
+  EXPECT_EQ(clock_->Refusal(), "");
+  EXPECT_GT(clocks.WrongReadings("late"), 0U);
+  EXPECT_LT(clock_->Use().simulated_ns, 250 * kSecond);
 }
 
 TEST_F(Simulated, ClocksAndTimesThatAreLeftAreTheProgramsOwn) { EXPECT_EQ(Run({"./waits", "rest"}), ""); }

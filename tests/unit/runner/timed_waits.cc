@@ -140,6 +140,18 @@ timer_t SetTimer(clockid_t clock, int flags, const timespec& first) {
   return timer;
 }
 
+// A sanitizer looks these functions up by their version.
+void SetTimerAsASanitizer() {
+  const auto find = []<typename Function>(Function* plain, const char* name) {
+    void* const versioned = dlvsym(RTLD_DEFAULT, name, "GLIBC_2.3.3");
+    return versioned ? reinterpret_cast<Function*>(versioned) : plain;
+  };
+  timer_t timer{};
+  const itimerspec setting{{}, *End()};
+  find(timer_create, "timer_create")(CLOCK_REALTIME, nullptr, &timer);
+  find(timer_settime, "timer_settime")(timer, TIMER_ABSTIME, &setting, nullptr);
+}
+
 // The kernel counts this time-out in ticks, and the first may be nearly over.
 int SocketWith(int option) {
   const timeval longer{2 * kSeconds, 0};
@@ -192,6 +204,7 @@ Cases Waits() {
       {"timerfd with an interval", [] { ReadTimer(CLOCK_REALTIME, 0, {kLength, {0, 1}}, 2); }},
       {"timer", [] { BlockAlarm(), SetTimer(CLOCK_MONOTONIC, 0, kLength), AwaitAlarm(); }},
       {"timer until", [] { BlockAlarm(), SetTimer(CLOCK_REALTIME, TIMER_ABSTIME, *End()), AwaitAlarm(); }},
+      {"timer of a sanitizer", [] { BlockAlarm(), SetTimerAsASanitizer(), AwaitAlarm(); }},
       {"setitimer",
        [] { BlockAlarm(), setitimer(ITIMER_REAL, std::array{itimerval{{}, length}}.data(), nullptr), AwaitAlarm(); }},
       {"alarm", [] { BlockAlarm(), alarm(kSeconds), AwaitAlarm(); }},
