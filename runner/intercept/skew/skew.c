@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/futex.h>
+#include <mqueue.h>
 #include <pthread.h>
 #include <semaphore.h>
 #include <stdarg.h>
@@ -12,6 +13,7 @@
 #include <sys/mman.h>
 #include <sys/syscall.h>
 #include <sys/timerfd.h>
+#include <threads.h>
 #include <unistd.h>
 
 #include "instrument/hooks/clocks/simulated.h"
@@ -89,11 +91,23 @@ int pthread_cond_clockwait(pthread_cond_t* condition, pthread_mutex_t* mutex, cl
 int pthread_mutex_timedlock(pthread_mutex_t* mutex, const struct timespec* end) {
   return NEXT(pthread_mutex_timedlock)(mutex, TRUE_END(end));
 }
+int pthread_mutex_clocklock(pthread_mutex_t* mutex, clockid_t clock, const struct timespec* end) {
+  return NEXT(pthread_mutex_clocklock)(mutex, clock, TRUE_END(end));
+}
 int pthread_rwlock_timedrdlock(pthread_rwlock_t* lock, const struct timespec* end) {
   return NEXT(pthread_rwlock_timedrdlock)(lock, TRUE_END(end));
 }
 int pthread_rwlock_timedwrlock(pthread_rwlock_t* lock, const struct timespec* end) {
   return NEXT(pthread_rwlock_timedwrlock)(lock, TRUE_END(end));
+}
+int pthread_rwlock_clockrdlock(pthread_rwlock_t* lock, clockid_t clock, const struct timespec* end) {
+  return NEXT(pthread_rwlock_clockrdlock)(lock, clock, TRUE_END(end));
+}
+int pthread_rwlock_clockwrlock(pthread_rwlock_t* lock, clockid_t clock, const struct timespec* end) {
+  return NEXT(pthread_rwlock_clockwrlock)(lock, clock, TRUE_END(end));
+}
+int pthread_clockjoin_np(pthread_t thread, void** result, clockid_t clock, const struct timespec* end) {
+  return NEXT(pthread_clockjoin_np)(thread, result, clock, TRUE_END(end));
 }
 int pthread_timedjoin_np(pthread_t thread, void** result, const struct timespec* end) {
   return NEXT(pthread_timedjoin_np)(thread, result, TRUE_END(end));
@@ -103,6 +117,16 @@ int sem_timedwait(sem_t* semaphore, const struct timespec* end) {
 }
 int sem_clockwait(sem_t* semaphore, clockid_t clock, const struct timespec* end) {
   return NEXT(sem_clockwait)(semaphore, clock, TRUE_END(end));
+}
+int cnd_timedwait(cnd_t* condition, mtx_t* mutex, const struct timespec* end) {
+  return NEXT(cnd_timedwait)(condition, mutex, TRUE_END(end));
+}
+int mtx_timedlock(mtx_t* mutex, const struct timespec* end) { return NEXT(mtx_timedlock)(mutex, TRUE_END(end)); }
+int mq_timedsend(mqd_t queue, const char* message, size_t bytes, unsigned priority, const struct timespec* end) {
+  return NEXT(mq_timedsend)(queue, message, bytes, priority, TRUE_END(end));
+}
+ssize_t mq_timedreceive(mqd_t queue, char* message, size_t bytes, unsigned* priority, const struct timespec* end) {
+  return NEXT(mq_timedreceive)(queue, message, bytes, priority, TRUE_END(end));
 }
 int clock_nanosleep(clockid_t clock, int flags, const struct timespec* end, struct timespec* rest) {
   return NEXT(clock_nanosleep)(clock, flags, TRUE_END(end), rest);

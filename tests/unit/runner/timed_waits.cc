@@ -140,6 +140,10 @@ timer_t SetTimer(clockid_t clock, int flags, const timespec& first) {
   return timer;
 }
 
+pthread_rwlock_t* TakenForWriting() {
+  return static_cast<pthread_rwlock_t*>(Taken<std::shared_mutex>().native_handle());
+}
+
 // A sanitizer looks these functions up by their version.
 void SetTimerAsASanitizer() {
   const auto find = []<typename Function>(Function* plain, const char* name) {
@@ -190,6 +194,10 @@ Cases Waits() {
       {"condition on the monotonic clock", [] { WaitOnCondition(CLOCK_MONOTONIC); }},
       {"cnd_timedwait", [] { WaitInC11(true); }},
       {"mtx_timedlock", [] { WaitInC11(false); }},
+      {"pthread_mutex_clocklock",
+       [] { pthread_mutex_clocklock(Taken<std::mutex>().native_handle(), CLOCK_REALTIME, End()); }},
+      {"pthread_rwlock_clockrdlock", [] { pthread_rwlock_clockrdlock(TakenForWriting(), CLOCK_REALTIME, End()); }},
+      {"pthread_rwlock_clockwrlock", [] { pthread_rwlock_clockwrlock(TakenForWriting(), CLOCK_REALTIME, End()); }},
       {"sem_timedwait", [] { sem_timedwait(Semaphore(), End()); }},
       {"sem_clockwait", [] { sem_clockwait(Semaphore(), CLOCK_MONOTONIC, End(CLOCK_MONOTONIC)); }},
       {"pthread_timedjoin_np", [] { pthread_timedjoin_np(Sleeper(), nullptr, End()); }},
