@@ -73,4 +73,9 @@ static inline int IsTime(const struct timespec* time) { return time && IsValid(t
 
 #pragma GCC visibility pop
 
+/* clock_gettime() and syscall() of the library of simulated time, or NULL without it. A library that stands before it needs
+ * no dlsym for these, which an allocator may call before any constructor has run. */
+__attribute__((weak)) int csnake_simulated_clock(clockid_t clock, struct timespec* now);
+__attribute__((weak)) long csnake_simulated_call(long number, Argument* a);
+
 #endif

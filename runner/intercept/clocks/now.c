@@ -162,6 +162,8 @@ int clock_gettime(clockid_t clock, struct timespec* now) {
   return 0;
 }
 
+int csnake_simulated_clock(clockid_t clock, struct timespec* now) { return clock_gettime(clock, now); }
+
 static void CopyText(const char* text, char* room, size_t bytes) {
   for (size_t i = 0; text && text[i] && i + 1 < bytes; ++i) room[i] = text[i];
 }

@@ -245,3 +245,5 @@ long syscall(long number, ...) {
   va_end(list);
   return Dispatch(number, arguments);
 }
+
+long csnake_simulated_call(long number, Argument* a) { return Dispatch(number, a); }

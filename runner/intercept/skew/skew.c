@@ -39,7 +39,7 @@ __attribute__((constructor)) static void Start(int count, char** arguments) {
 }
 
 int clock_gettime(clockid_t clock, struct timespec* now) {
-  const int result = NEXT(clock_gettime)(clock, now);
+  const int result = csnake_simulated_clock ? csnake_simulated_clock(clock, now) : ReadClock(clock, now);
   if (result == 0 && skew && BaseOf(clock) == CLOCK_REALTIME) *now = FromNs(ToNs(*now) + csnake_read_skew(skew));
   return result;
 }
@@ -151,5 +151,5 @@ long syscall(long number, ...) {
   struct timespec room = {0, 0};
   if (number == SYS_futex && (a[kOperation].number & FUTEX_CLOCK_REALTIME) != 0)
     a[kEnd].time = Unshifted(a[kEnd].time, &room);
-  return NEXT(syscall)(number, a[0].number, a[1].number, a[2].number, a[3].number, a[4].number, a[5].number);
+  return csnake_simulated_call ? csnake_simulated_call(number, a) : Call(number, a);
 }

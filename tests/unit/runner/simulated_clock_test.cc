@@ -130,10 +130,14 @@ TEST_F(Simulated, EachWaitIsAMinuteOnAWallClockThatIsBehind) {
   soak.servers.emplace_back().name = "late";
   const WallClocks clocks = WallClocks::Make(soak, home_).value();
   clocks.Shift("late", -3600 * kSecond);
-  Command command = CommandOf({"./waits", "waits"});
-  clocks.GiveTo("late", command);
-  EXPECT_EQ(Execute(command, kNeverStop).value().ending, model::Ending::kPassed) << TailOf(command.output, 1 << 16);
-  EXPECT_EQ(clock_->Refusal(), "");
+  for (const char* part : {"rest", "waits"}) {
+    Command command = CommandOf({"./waits", part});
+    clocks.GiveTo("late", command);
+    const Exit exit = Execute(command, kNeverStop).value();
+    const std::string output = TailOf(command.output, 1 << 16);
+    EXPECT_TRUE(exit.ending == model::Ending::kPassed && !output.contains("wrong")) << output;
+    EXPECT_EQ(clock_->Refusal(), "");
+  }
   EXPECT_GT(clocks.WrongReadings("late"), 0U);
   EXPECT_LT(clock_->Use().simulated_ns, 250 * kSecond);
 }
