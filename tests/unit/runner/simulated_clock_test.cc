@@ -142,7 +142,12 @@ TEST_F(Simulated, EachWaitIsAMinuteOnAWallClockThatIsBehind) {
   EXPECT_LT(clock_->Use().simulated_ns, 250 * kSecond);
 }
 
-TEST_F(Simulated, ClocksAndTimesThatAreLeftAreTheProgramsOwn) { EXPECT_EQ(Run({"./waits", "rest"}), ""); }
+TEST_F(Simulated, ClocksAndTimesThatAreLeftAreTheProgramsOwn) {
+#if __has_feature(thread_sanitizer)
+  GTEST_SKIP() << "ThreadSanitizer adds a thread that sleeps by a raw system call";
+#endif
+  EXPECT_EQ(Run({"./waits", "rest"}), "");
+}
 
 // The work lets the kernel's clock for files move on. `date -r` calls stat, and `stat` calls statx.
 TEST_F(Simulated, AFileHasTheTimeOfItsChangeAndKeepsIt) {
@@ -167,18 +172,12 @@ TEST_F(Simulated, ItHoldsAcrossForkExecAndStop) {
 }
 
 TEST_F(Simulated, TheProgramsSignalsAndMasksDoNotStopIt) {
-#if __has_feature(thread_sanitizer)
-  GTEST_SKIP() << "ThreadSanitizer adds a thread that sleeps by a raw system call";
-#endif
   EXPECT_NEAR(Number("masks"), 180'000, 100);
   EXPECT_NEAR(Number("handler"), 60'000, 100);
 }
 
 // An answer may also take what the crowd works meanwhile, and rarely what the machine's host takes from a running thread.
 TEST_F(Simulated, ItJumpsOverNoThreadThatCanRunByMoreThanItsBound) {
-#if __has_feature(thread_sanitizer)
-  GTEST_SKIP() << "ThreadSanitizer adds a thread that sleeps by a raw system call";
-#endif
   for (const std::string name : {"session", "signal", "threads", "nagle"}) {
     const auto times = Numbers({"./cases", name}, 2);
     EXPECT_LE(times[0], kBoundMs + 2) << name;
@@ -188,9 +187,6 @@ TEST_F(Simulated, ItJumpsOverNoThreadThatCanRunByMoreThanItsBound) {
 
 // The kernel shares a core among sessions. Beside busy ones a yield often passes over a thread, and must lose its trust.
 TEST_F(Simulated, ItKeepsItsBoundBesideBusySessions) {
-#if __has_feature(thread_sanitizer)
-  GTEST_SKIP() << "ThreadSanitizer adds a thread that sleeps by a raw system call";
-#endif
   std::vector<pid_t> busy(std::min(4U, std::thread::hardware_concurrency()));
   for (pid_t& one : busy) {
     one = fork();
@@ -221,19 +217,9 @@ TEST_F(Simulated, WorkCostsItsProcessorTimeBesideBusyLoopsToo) {
   EXPECT_NEAR(times[1], 200, 50);
 }
 
-TEST_F(Simulated, WorkIsNotChargedForTheWakeUpsBeforeIt) {
-#if __has_feature(thread_sanitizer)
-  GTEST_SKIP() << "ThreadSanitizer adds a thread that sleeps by a raw system call";
-#endif
-  EXPECT_LT(Number("rested"), 0.02);
-}
+TEST_F(Simulated, WorkIsNotChargedForTheWakeUpsBeforeIt) { EXPECT_LT(Number("rested"), 0.02); }
 
-TEST_F(Simulated, ItGoesOnWhileWokenThreadsWaitForTheirMutex) {
-#if __has_feature(thread_sanitizer)
-  GTEST_SKIP() << "ThreadSanitizer adds a thread that sleeps by a raw system call";
-#endif
-  EXPECT_NEAR(Number("mutex"), 60'000, 100);
-}
+TEST_F(Simulated, ItGoesOnWhileWokenThreadsWaitForTheirMutex) { EXPECT_NEAR(Number("mutex"), 60'000, 100); }
 
 TEST_F(Simulated, AWaitForTheDiskHoldsIt) { EXPECT_LT(Number("sync"), kRealLimitNs / 1e6); }
 
@@ -295,19 +281,11 @@ TEST_F(Simulated, EachTimeoutThatBypassesTheLibraryIsNamed) {
 }
 
 TEST_F(Simulated, AWaitThatBypassesTheLibraryAndMeansNoTimeIsHarmless) {
-#if __has_feature(thread_sanitizer)
-  GTEST_SKIP() << "ThreadSanitizer adds a thread that sleeps by a raw system call";
-#endif
   for (const char* call : {"endless", "centuries", "zero", "aio"})
     EXPECT_EQ(RefusalOf({"./cases", "raw", call, "known"}), "") << call;
 }
 
-TEST_F(Simulated, ATimerCountsThePeriodsThatAPauseHasCost) {
-#if __has_feature(thread_sanitizer)
-  GTEST_SKIP() << "ThreadSanitizer adds a thread that sleeps by a raw system call";
-#endif
-  EXPECT_NEAR(Number("overruns"), 59, 1);
-}
+TEST_F(Simulated, ATimerCountsThePeriodsThatAPauseHasCost) { EXPECT_NEAR(Number("overruns"), 59, 1); }
 
 TEST_F(Simulated, AReadyLineIsSeenAtOnceBehindAnyAmountOfOutput) {
   ASSERT_TRUE(Start(R"(
@@ -403,21 +381,13 @@ TEST_F(Simulated, TheRuntimesStallsAndCostsAreOnIt) {
   EXPECT_EQ(state_.keeps_real_time, "");
 }
 
-TEST_F(Simulated, ADeadlineInDecadesKeepsItsClock) {
-#if __has_feature(thread_sanitizer)
-  GTEST_SKIP() << "ThreadSanitizer adds a thread that sleeps by a raw system call";
-#endif
-  EXPECT_EQ(Number("decades"), 0);
-}
+TEST_F(Simulated, ADeadlineInDecadesKeepsItsClock) { EXPECT_EQ(Number("decades"), 0); }
 
 TEST_F(Simulated, ASocketTimesOutInAStreamAndInSplice) { EXPECT_NEAR(Number("stream"), 120'000, 100); }
 
 TEST_F(Simulated, ASignalfdDoesNotShowTheKeepersSignal) { EXPECT_EQ(Number("signalfd"), 0); }
 
 TEST_F(Simulated, TheFullQueueOfAPausedServerHoldsItOnlyAfterThePause) {
-#if __has_feature(thread_sanitizer)
-  GTEST_SKIP() << "ThreadSanitizer adds a thread that sleeps by a raw system call";
-#endif
   EXPECT_LT(Number("paused"), 30'000);
   EXPECT_LT(clock_->Use().network_ns, 30 * kSecond);
 }
@@ -429,9 +399,6 @@ TEST_F(Simulated, EachWayToWaitForTheDiskIsOneSync) {
 }
 
 TEST_F(Simulated, WhatTheKernelCopiesArrivesAtTheSpeedOfASlowDisk) {
-#if __has_feature(thread_sanitizer)
-  GTEST_SKIP() << "ThreadSanitizer adds a thread that sleeps by a raw system call";
-#endif
   ASSERT_TRUE(Start(R"(
     servers: [{name: a, run: [sh, -c, "exec ./cases copies >said"]}]
     run: [sleep, "99"]
