@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <atomic>
+#include <mutex>
 #include <nlohmann/json.hpp>
 #include <thread>
 
@@ -18,8 +19,12 @@ class TriageTest : public testing::Test {
     return TriageFile({.path = "triage.yml",
                        .name = "triage.yml",
                        .folder = testing::TempDir(),
-                       .read = [this](const std::string&) -> model::Result<std::string> { return text_; },
+                       .read = [this](const std::string&) -> model::Result<std::string> {
+                         const std::scoped_lock lock(mutex_);
+                         return text_;
+                       },
                        .write = [this](std::span<const store::Change> changes) -> model::Result<void> {
+                         const std::scoped_lock lock(mutex_);
                          const auto text = store::ChangeDecisions(text_, changes, "triage.yml");
                          if (!text) return std::unexpected(text.error());
                          text_ = *text;
@@ -38,6 +43,7 @@ class TriageTest : public testing::Test {
 
   static std::string FileWith(const std::string& entries) { return "version: 1\nfindings:\n" + entries; }
 
+  std::mutex mutex_;  // Each access of a file is atomic. ThreadSanitizer does not see the lock of the folder.
   std::string text_;
   std::vector<TriageChange> changes_;
   TriageFile file_ = File();

@@ -426,7 +426,7 @@ TEST_F(Simulated, TheProgramBehindAScriptIsNotedAndItsOwnClocksAreNamed) {
   EXPECT_TRUE(state_.remarks[0].starts_with("simulated_cases may read the clock of the vDSO")) << state_.remarks[0];
 #ifdef __x86_64__
   EXPECT_TRUE(state_.remarks[0].contains("rdtsc"));
-#if !__has_feature(address_sanitizer) && !__has_feature(thread_sanitizer)
+#if !__has_feature(address_sanitizer)
   EXPECT_TRUE(state_.remarks[0].contains("by a system call of its own"));
 #endif
 #endif
