@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include <cstdlib>
+#include <sstream>
 #include <string_view>
 
 #include "instrument/hooks/page.h"
@@ -23,6 +24,19 @@ constexpr std::string_view kSection = "csnake_info";
 bool HasSection(int file) {
   const auto program = store::ReadElf("/proc/self/fd/" + std::to_string(file));
   return program && program->HasSection(kSection);
+}
+
+// Until its constructors have run, a process computes or reads its files. On a busy machine that may outlast many looks.
+bool MayBeStarting(pid_t pid) {
+  constexpr int kFieldsBeforeTimes = 10, kStartSeconds = 1;
+  const std::string status = ReadProcFile(pid, "stat");
+  std::istringstream fields(status.substr(status.rfind(')') + 1));
+  std::string state, skipped;
+  long user_ticks = 0, system_ticks = 0;
+  fields >> state;
+  for (int field = 0; field < kFieldsBeforeTimes; ++field) fields >> skipped;
+  fields >> user_ticks >> system_ticks;
+  return state != "S" && user_ticks + system_ticks < kStartSeconds * sysconf(_SC_CLK_TCK);
 }
 
 }  // namespace
@@ -63,9 +77,9 @@ void Followers::Look() {
     if (!HasFaultPoints(pid, program) || Follows(pid)) continue;
     suspects[pid] = program;
     const auto before = suspects_.find(pid);
-    if (before == suspects_.end() || before->second != program || !lost_.emplace(pid, program).second ||
-        !program_.empty())
-      continue;
+    // It may have begun to follow, and gone to sleep, since it was asked.
+    if (before == suspects_.end() || before->second != program || MayBeStarting(pid) || Follows(pid)) continue;
+    if (!lost_.emplace(pid, program).second || !program_.empty()) continue;
     char path[4096];
     const ssize_t length = readlink(ProcPath(pid, "exe").c_str(), path, sizeof path);
     if (length > 0) program_.assign(path, static_cast<size_t>(length));

@@ -119,7 +119,7 @@ TEST_F(TestCampaignTest, ProfilesPlansInjectsAndStores) {
   EXPECT_EQ(summary->runs.unfired.begin()->fault.site.value, 0xa6U);
   EXPECT_FALSE(summary->runs.interrupted || summary->runs.out_of_time);
   EXPECT_TRUE(summary->complete);
-  EXPECT_TRUE(summary->runs.losses.empty());
+  EXPECT_TRUE(summary->runs.losses.empty()) << testing::PrintToString(summary->runs.losses);
   EXPECT_EQ(ExcludedBecause("Suite.NoSite"), "reaches no instrumented site");
   EXPECT_EQ(sink_.injection.back(), std::pair(size_t{12}, size_t{12}));
   EXPECT_EQ(sink_.last.done, sink_.last.total);
@@ -323,6 +323,13 @@ TEST_F(TestCampaignTest, AProgramThatDoesNotFollowItsRunIsNamed) {
   EXPECT_GT(summary->runs.losses.at("not_followed"), 0U);
   EXPECT_NE(sink_.messages.find("/fake has sites, but does not follow Suite.Deaf"), std::string::npos)
       << sink_.messages;
+}
+
+TEST_F(TestCampaignTest, AProcessThatIsSlowToStartFollowsAllTheSame) {
+  Cases("Late");
+  const auto summary = Run();
+  ASSERT_TRUE(summary) << summary.error().message;
+  EXPECT_FALSE(summary->runs.losses.contains("not_followed"));
 }
 
 TEST_F(TestCampaignTest, EachTestHasOneClockAndSimulatedOnesGetALongStall) {

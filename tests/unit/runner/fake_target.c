@@ -3,7 +3,7 @@
  * FAKE_CASES: names to list, separated by commas. FAKE_STATE: directory for `log`, one line a run, and counters.
  * What a case does follows from its name: Pass*, Quiet* (a fault has no effect), Wide*, Red*, Flaky*, Crash*,
  * Brittle* (crashes with a fault), Lenient* (prints a failure and passes), Hang*, Slow*, NoSite*,
- * NoHook*, Deaf* (does not follow the run for half a second). */
+ * NoHook*, Deaf* (does not follow the run for half a second), Late* (computes for a while before it follows). */
 #define _GNU_SOURCE
 #include <fcntl.h>
 #include <stdio.h>
@@ -158,6 +158,7 @@ static void hang(void) {
 
 static int run(const char* name) {
   if (is(name, "Deaf")) usleep(500000); /* Does not follow the run at first. */
+  while (is(name, "Late") && clock() < CLOCKS_PER_SEC / 4) continue;
   map_page();
   log_run(name);
   write_spool(name);
