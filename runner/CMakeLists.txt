@@ -18,7 +18,7 @@ target_sources(csnake_runner PRIVATE intercept/keeper/core.cc intercept/keeper/p
 target_sources(csnake_runner PRIVATE system/added_loads.cc system/questions.cc system/strike.cc system/verify.cc)
 target_sources(csnake_runner PRIVATE system/memory_limit.cc system/relaying.cc system/server_folder.cc system/wall_clocks.cc process/shared_memory.cc system/soak_activity.cc system/soak_signals.cc)
 target_sources(csnake_runner PRIVATE health/durations.cc system/folder_watch.cc system/kept_logs.cc health/signal_reader.cc health/metric_reader.cc)
-target_sources(csnake_runner PRIVATE intercept/keeper/follow_check.cc intercept/keeper/go_threads.cc intercept/keeper/raw_waits.cc process/output.cc process/suspensions.cc system/log_tally.cc system/open_files.cc)
+target_sources(csnake_runner PRIVATE intercept/keeper/follow_check.cc intercept/keeper/go_threads.cc intercept/keeper/raw_waits.cc process/output.cc process/process_stat.cc process/suspensions.cc system/log_tally.cc system/open_files.cc)
 set(strikes tests/strikes/branch_counts.cc tests/strikes/strike_run.cc tests/strikes/test_servers.cc)
 target_sources(csnake_runner PRIVATE ${strikes})
 set(examine examine/connections.cc examine/follower.cc examine/go_names.cc examine/log_join.cc examine/sampler.cc examine/sockets.cc
@@ -29,7 +29,7 @@ find_library(LIBIBERTY iberty REQUIRED)  # It demangles the names of C++ and Rus
 set_source_files_properties(examine/symbols.cc PROPERTIES COMPILE_DEFINITIONS HAVE_DECL_BASENAME=1)
 target_link_libraries(csnake_runner PRIVATE PkgConfig::LIBDW ${LIBIBERTY})
 # Started for each run, so it has nothing to load.
-add_executable(csnake-supervisor process/descendants.cc process/followers.cc process/namespaces.cc process/supervisor.cc process/system_time.cc
+add_executable(csnake-supervisor process/descendants.cc process/followers.cc process/namespaces.cc process/process_stat.cc process/supervisor.cc process/system_time.cc
                                  intercept/relay/join.cc intercept/relay/line.cc intercept/go/program.c ../store/programs/elf_file.cc)
 target_link_libraries(csnake-supervisor PRIVATE csnake_options ${LIBELF_STATIC_LDFLAGS})
 target_compile_definitions(csnake-supervisor PRIVATE _GNU_SOURCE)

@@ -5,11 +5,11 @@
 #include <unistd.h>
 
 #include <cstdlib>
-#include <sstream>
 #include <string_view>
 
 #include "instrument/hooks/page.h"
 #include "runner/process/descendants.h"
+#include "runner/process/process_stat.h"
 #include "store/programs/elf_file.h"
 
 namespace csnake::runner {
@@ -28,15 +28,9 @@ bool HasSection(int file) {
 
 // Until its constructors have run, a process computes or reads its files. On a busy machine that may outlast many looks.
 bool MayBeStarting(pid_t pid) {
-  constexpr int kFieldsBeforeTimes = 10, kStartSeconds = 1;
-  const std::string status = ReadProcFile(pid, "stat");
-  std::istringstream fields(status.substr(status.rfind(')') + 1));
-  std::string state, skipped;
-  long user_ticks = 0, system_ticks = 0;
-  fields >> state;
-  for (int field = 0; field < kFieldsBeforeTimes; ++field) fields >> skipped;
-  fields >> user_ticks >> system_ticks;
-  return state != "S" && user_ticks + system_ticks < kStartSeconds * sysconf(_SC_CLK_TCK);
+  constexpr int64_t kStartNs = 1'000'000'000;
+  const ProcessStat process = StatOf(pid).value_or({});
+  return process.state != 'S' && process.own_cpu_ns < kStartNs;
 }
 
 }  // namespace

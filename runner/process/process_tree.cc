@@ -1,16 +1,13 @@
 #include "runner/process/process_tree.h"
 
-#include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 #include <chrono>
-#include <cstdio>
 #include <cstring>
 #include <filesystem>
 #include <fstream>
@@ -23,6 +20,7 @@
 #include <utility>
 
 #include "model/runs/process_name.h"
+#include "runner/process/process_stat.h"
 
 namespace csnake::runner {
 namespace {
@@ -32,34 +30,6 @@ constexpr int64_t kFindAgain = kSecond / 2;
 constexpr int kDepthMax = 1000;  // Of a chain of parents that changes while it is read.
 
 int64_t Now() { return std::chrono::nanoseconds(std::chrono::steady_clock::now().time_since_epoch()).count(); }
-
-struct Stat {
-  pid_t parent = 0;
-  int64_t cpu_ns = 0;  // Its own and that of its children that it waited for.
-  int64_t start = 0;   // In ticks since the machine started.
-  bool ended = false;  // It only waits for its parent.
-};
-
-std::optional<Stat> StatOf(pid_t pid) {
-  std::array<char, 64> path{};
-  std::array<char, 1024> text{};
-  std::snprintf(path.data(), path.size(), "/proc/%d/stat", pid);
-  const Descriptor file(open(path.data(), O_RDONLY | O_CLOEXEC));
-  const ssize_t size = file ? read(*file, text.data(), text.size() - 1) : 0;
-  const char* const name_end = size > 0 ? std::strrchr(text.data(), ')') : nullptr;  // A name may hold anything.
-  char state = 0;
-  int parent = 0;
-  int threads = 0;
-  long long start = 0;
-  std::array<long long, 4> ticks{};
-  if (name_end == nullptr ||
-      std::sscanf(name_end + 1, " %c %d %*d %*d %*d %*d %*u %*u %*u %*u %*u %lld %lld %lld %lld %*d %*d %d %*d %lld",
-                  &state, &parent, &ticks[0], &ticks[1], &ticks[2], &ticks[3], &threads, &start) != 8)
-    return std::nullopt;
-  static const long long kTick = kSecond / sysconf(_SC_CLK_TCK);
-  return Stat{parent, (ticks[0] + ticks[1] + ticks[2] + ticks[3]) * kTick, start,
-              (state == 'Z' || state == 'X') && threads <= 1};
-}
 
 std::vector<pid_t> AllProcesses() {
   std::vector<pid_t> all;
@@ -107,7 +77,7 @@ std::vector<std::string> TextsOf(pid_t pid, const char* name) {
 }
 
 std::vector<HeldProcess> Strays(pid_t supervisor, const std::string& variable) {
-  const int64_t begin = StatOf(supervisor).value_or(Stat{}).start;
+  const int64_t begin = StatOf(supervisor).value_or({}).start;
   std::vector<HeldProcess> strays;
   std::multimap<pid_t, HeldProcess> others;  // By their parents.
   for (const pid_t pid : AllProcesses()) {
@@ -127,7 +97,7 @@ std::vector<HeldProcess> Strays(pid_t supervisor, const std::string& variable) {
 }  // namespace
 
 HeldProcess::HeldProcess(pid_t pid)
-    : pid_(pid), file_(static_cast<int>(syscall(SYS_pidfd_open, pid, 0))), start_(StatOf(pid).value_or(Stat{}).start) {}
+    : pid_(pid), file_(static_cast<int>(syscall(SYS_pidfd_open, pid, 0))), start_(StatOf(pid).value_or({}).start) {}
 
 bool HeldProcess::Lives() const {
   const auto stat = StatOf(pid_);
@@ -234,9 +204,9 @@ void KillStrays(pid_t supervisor, const std::string& variable) {
   }
 }
 
-int64_t CpuNsOf(pid_t pid) { return StatOf(pid).value_or(Stat()).cpu_ns; }
+int64_t CpuNsOf(pid_t pid) { return StatOf(pid).value_or({}).cpu_ns; }
 
-pid_t ParentOf(pid_t pid) { return StatOf(pid).value_or(Stat{}).parent; }
+pid_t ParentOf(pid_t pid) { return StatOf(pid).value_or({}).parent; }
 
 std::string ProgramOf(pid_t pid) {
   constexpr std::string_view kDeleted = " (deleted)";  // Built again since.

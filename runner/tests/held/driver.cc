@@ -12,6 +12,8 @@
 #include <string>
 #include <system_error>
 
+#include "runner/process/process_stat.h"
+
 namespace csnake::runner {
 namespace {
 
@@ -21,12 +23,7 @@ bool IsInSystemCall(pid_t thread) {
   return std::ifstream("/proc/" + std::to_string(thread) + "/syscall") >> number && number >= 0;
 }
 
-bool Sleeps(pid_t thread) {
-  std::string text;
-  std::getline(std::ifstream("/proc/" + std::to_string(thread) + "/stat"), text, '\0');
-  const size_t name_end = text.rfind(')');
-  return name_end != std::string::npos && text.substr(name_end).starts_with(") S");
-}
+bool Sleeps(pid_t thread) { return StatOf(thread).value_or({}).state == 'S'; }
 
 }  // namespace
 

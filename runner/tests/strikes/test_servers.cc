@@ -6,13 +6,13 @@
 #include <csignal>
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
 #include <string>
 #include <system_error>
 #include <utility>
 
 #include "runner/examine/sockets.h"
 #include "runner/intercept/keeper/packets.h"
+#include "runner/process/process_stat.h"
 
 namespace csnake::runner {
 namespace {
@@ -53,12 +53,7 @@ std::set<std::string> ResidentPrograms(std::span<const CountedProcess> hooked, c
   return programs;
 }
 
-bool IsStopped(pid_t process) {
-  std::string text;
-  std::getline(std::ifstream(fmt::format("/proc/{}/stat", process)), text, '\0');
-  const size_t name_end = text.rfind(')');
-  return name_end != std::string::npos && text.substr(name_end).starts_with(") T");
-}
+bool IsStopped(pid_t process) { return StatOf(process).value_or({}).state == 'T'; }
 
 size_t ThreadCountOf(pid_t process) {
   std::error_code error;
