@@ -159,10 +159,10 @@ void AddReach(const model::Catalogue& catalogue, const doctor::Checkup& checkup,
 
 void AddEvents(const config::Soak& soak, const doctor::Checkup& checkup, SoakAnswer& answer) {
   answer.json["events"] = Json::array();
-  std::string made, left;
+  std::string made, left, for_soak;
   for (const doctor::EventReach& event : checkup.events) {
     answer.json["events"].push_back({{"name", event.name}, {"tried", event.tried}, {"problem", event.problem}});
-    std::string& names = event.tried ? made : left;
+    std::string& names = event.tried ? made : event.is_for_soak ? for_soak : left;
     if (event.problem.empty())
       names += (names.empty() ? "" : ", ") + event.name;
     else
@@ -176,12 +176,15 @@ void AddEvents(const config::Soak& soak, const doctor::Checkup& checkup, SoakAns
   if (!made.empty()) answer.lines += Line("disturbed by: " + made);
   if (!left.empty()) {
     answer.warns = true;
-    answer.summary +=
-        fmt::format("; this try left out {} of its {} events",
-                    std::ranges::count(checkup.events, false, &doctor::EventReach::tried), soak.events.size());
+    const auto is_left = [](const doctor::EventReach& event) { return !event.tried && !event.is_for_soak; };
+    answer.summary += fmt::format("; this try left out {} of its {} events",
+                                  std::ranges::count_if(checkup.events, is_left), soak.events.size());
     answer.lines +=
         Line(fmt::format("events that were not tried: {} ({}; `csnake soak` makes them all)", left, checkup.why_left));
   }
+  if (!for_soak.empty())
+    answer.lines += Line(fmt::format(
+        "left to `csnake soak`: {} (a try makes no event that needs another build or may need an operator)", for_soak));
   if (soak.events.empty())
     answer.lines += Line("it has no events; `servers` or `events` bring pauses and restarts, which run recovery code");
 }

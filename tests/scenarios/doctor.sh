@@ -122,6 +122,12 @@ expect 3 "load closed: not tried: the --budget is spent" csnake --config other.y
 expect 5 "no soak of csnake.yml matches" csnake doctor --soak other
 expect 2 "cannot read --wait" csnake doctor --wait soon
 
+# No try makes a power loss, so a warning about that could never be removed.
+with 's/^    events:.*//; /auto_events/d'
+csnake --config other.yml doctor >said 2>log || die "$(cat said log)"
+grep -q "left to .csnake soak.: .*power_loss" said || die "the event is not named: $(<said)"
+! grep -q "events that were not tried: .*power_loss" said || die "the time is blamed: $(<said)"
+
 # A server without hooks that starts only once.
 clang-22 src/*.c -o plain
 cat >once.sh <<'END'

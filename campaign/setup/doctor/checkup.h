@@ -47,6 +47,7 @@ struct EventReach {
   std::string name;
   std::set<model::SiteId> first = {};  // Sites that nothing had reached before this event.
   bool tried = true;
+  bool is_for_soak = false;  // No try makes it, so it is no defect that this one did not.
   std::string problem = {};  // Why it could not be made.
 };
 
@@ -61,7 +62,7 @@ struct Checkup {
   std::vector<std::string> notes = {};
   int64_t rested_ns = 0;                       // For so long the load ran before the first stall.
   std::set<model::SiteId> seen = {};           // Under load and before any event, with the activities of the servers.
-  std::string why_left = {};                   // Why some of `events` were not tried.
+  std::string why_left = {};                   // Why some of `events` were not tried, although a try can make them.
   bool warns = false;                          // One of `notes` limits what the try or the trials can show.
   std::map<std::string, double> signals = {};  // At rest.
   model::Obstacles obstacles = {};

@@ -167,9 +167,12 @@ class Try {
     }
     for (const std::string& remark : watch_.remarks()) Warn(remark);
     WarnOfRefusedRelay();
-    for (const config::SoakEvent& event : soak_.events)
-      if (std::ranges::count(checkup_.events, event.name, &EventReach::name) == 0)
-        checkup_.events.push_back({.name = event.name, .tried = false});
+    const std::vector<config::SoakEvent> planned = FaultsToTry(soak_);
+    for (const config::SoakEvent& event : soak_.events) {
+      if (std::ranges::contains(checkup_.events, event.name, &EventReach::name)) continue;
+      const bool is_planned = std::ranges::contains(planned, event.name, &config::SoakEvent::name);
+      checkup_.events.push_back({.name = event.name, .tried = false, .is_for_soak = !is_planned});
+    }
     return AddModules();
   }
 
