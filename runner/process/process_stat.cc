@@ -24,6 +24,7 @@ std::optional<ProcessStat> StatOf(pid_t id) {
   long long start = 0;
   std::array<long long, 4> ticks{};
   if (name_end == nullptr ||
+      // NOLINTNEXTLINE(bugprone-unchecked-string-to-number-conversion): the kernel prints them from these types.
       std::sscanf(name_end + 1, " %c %d %*d %*d %*d %*d %*u %*u %*u %*u %*u %lld %lld %lld %lld %*d %*d %d %*d %lld",
                   &state, &parent, &ticks[0], &ticks[1], &ticks[2], &ticks[3], &threads, &start) != 8)
     return std::nullopt;
