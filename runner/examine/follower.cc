@@ -56,7 +56,7 @@ pid_t AwaitStop(int& status) {
 
 }  // namespace
 
-Follower::Follower(pid_t process) : thread_(&Follower::Follow, this, process) {}
+Follower::Follower(pid_t process) : thread_(&Follower::Follow, this, process) { attached_.wait(); }
 
 // A process that is idle never stops, so the wait for it is cancelled. The kernel lets its threads go when their tracer ends.
 void Follower::End() {
@@ -73,9 +73,10 @@ std::vector<OutputWrite> Follower::Take() {
 void Follower::Follow(pid_t process) {
   pthread_setcancelstate(PTHREAD_CANCEL_DISABLE, nullptr);
   const std::optional<Unwinder> unwinder = Unwinder::Of(process);
-  if (!unwinder) return;
+  if (!unwinder) return attached_.count_down();
   for (const pid_t thread : ThreadsOf(process))
     if (Seize(thread, PTRACE_O_TRACESYSGOOD | PTRACE_O_TRACECLONE)) ptrace(PTRACE_INTERRUPT, thread, nullptr, nullptr);
+  attached_.count_down();
   int status = 0;
   for (pid_t thread = AwaitStop(status); thread > 0 || errno == EINTR; thread = AwaitStop(status)) {
     if (thread <= 0 || !WIFSTOPPED(status)) continue;

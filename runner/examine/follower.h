@@ -5,6 +5,7 @@
 
 #include <sys/types.h>
 
+#include <latch>
 #include <mutex>
 #include <string>
 #include <thread>
@@ -22,6 +23,7 @@ struct OutputWrite {
 // It follows nothing if the kernel refuses to attach, which the sampler reports. Threads: one at a time.
 class Follower {
  public:
+  // It returns once it has attached, because simulated time would otherwise run past the writes that it is to see.
   explicit Follower(pid_t process);
   Follower(const Follower&) = delete;
   Follower& operator=(const Follower&) = delete;
@@ -36,6 +38,7 @@ class Follower {
 
   std::mutex mutex_;
   std::vector<OutputWrite> writes_;
+  std::latch attached_{1};
   std::thread thread_;
 };
 

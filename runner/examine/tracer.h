@@ -46,6 +46,7 @@ class Tracer {
   void NoteProcesses(const std::map<pid_t, std::string>& nodes, int64_t now_ns);
   // Until EndFollowing(), the lines of this process get their stacks although it bypasses the library.
   void Follow(pid_t process, const std::string& node);
+  bool IsFollowing() const { return !followed_.empty(); }
   void EndFollowing();
   void NoteListener(uint32_t port, const std::string& node) { owners_[port] = node; }
   void NoteLimit(std::string sentence) { limits_.insert(std::move(sentence)); }

@@ -105,7 +105,7 @@ void Examination::SampleStacks(pid_t process, const std::string& node, bool foll
 
 model::InstanceSample Examination::Sample(bool follows) {
   model::InstanceSample sample{.at_ns = commands_.NowNs()};
-  EndSampling();  // A thread can have only one tracer.
+  tracer_.EndFollowing();  // A thread can have only one tracer.
   const std::map<pid_t, std::string> nodes = NodesOfProcesses();
   if (nodes.empty()) return sample;
   const std::map<uint64_t, SocketState> table = SocketTableOf(nodes.begin()->first);
@@ -127,10 +127,14 @@ model::InstanceSample Examination::Sample(bool follows) {
       if (const auto state = table.find(socket); state != table.end())
         (state->second.listens ? one.backlog : one.unread) += static_cast<double>(state->second.waiting);
   }
+  if (tracer_.IsFollowing()) unfollowed_ns_ += commands_.NowNs() - sample.at_ns;
   return sample;
 }
 
-void Examination::EndSampling() { tracer_.EndFollowing(); }
+void Examination::EndSampling() {
+  tracer_.EndFollowing();
+  unfollowed_ns_ = 0;
+}
 
 model::Result<void> Examination::Reset(const model::Remedy& remedy) {
   int resets = 0;

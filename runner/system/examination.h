@@ -34,6 +34,7 @@ class Examination {
   // It leaves `signals` empty. Simulated time stands meanwhile. Call it only after the instance's verdict.
   // With `follows`, programs that bypass the trace library are followed from then on, until EndSampling(). That slows them.
   model::InstanceSample Sample(bool follows);
+  int64_t unfollowed_ns() const { return unfollowed_ns_; }  // For so long the samples have interrupted that.
   void EndSampling();
   std::map<pid_t, std::string> NodesOfProcesses();
   const std::string& directory() const;  // Of the run.
@@ -57,7 +58,7 @@ class Examination {
   SoakServers& servers_;
   SoakLoad& load_;
   ProcessTree& system_;
-  int64_t processes_due_ns_ = 0;
+  int64_t processes_due_ns_ = 0, unfollowed_ns_ = 0;
   std::chrono::steady_clock::time_point list_due_;
   std::map<std::string, std::string> why_unseen_;  // By each program that was sampled. Empty: its calls are seen.
 };

@@ -72,7 +72,10 @@ Result<std::vector<model::InstanceSample>> Instance::Sample(int64_t length_ns, b
     for (const auto& [signal, value] : std::views::zip(started_->soak->signals, state().signals))
       if (value) sample.signals[signal.name] = *value;
   }
-  const auto good = Wait(begin_ns + length_ns - now_ns());
+  auto good = Wait(begin_ns + length_ns - now_ns());
+  // The samples of a large program or on a busy machine may take all the time, so following makes up for what they took.
+  if (const int64_t lost_ns = examination().unfollowed_ns(); good && lost_ns > 0)
+    good = Wait(std::min(lost_ns, length_ns));
   examination().EndSampling();
   return good.transform([&] { return std::move(samples); });
 }

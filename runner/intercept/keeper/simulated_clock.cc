@@ -90,6 +90,9 @@ using Page = std::shared_ptr<csnake_simulated>;
 // What holds the clock.
 enum class Hold : uint8_t { kNothing, kWork, kDisk, kNetwork };
 
+// A tracer lets its thread go on in a moment, as a disk does. A jump meanwhile would be a pause that nobody asked for.
+bool TakesRealTime(Doing doing) { return doing == Doing::kAwaitsDisk || doing == Doing::kAwaitsTracer; }
+
 class Keeper final : public SimulatedClock, public std::enable_shared_from_this<Keeper> {
  public:
   Keeper(std::string file, ClockLibrary library, std::string root, Page page, SystemThreads threads)
@@ -278,7 +281,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
       if (thread == nullptr) continue;
       const Doing doing = SystemThreads::Ask(*thread);
       if (doing == Doing::kRuns) return Charge(*thread);
-      if (doing == Doing::kAwaitsDisk) {
+      if (TakesRealTime(doing)) {
         hold = Hold::kDisk;
         continue;
       }
@@ -407,7 +410,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
       SystemThread& thread = at->second;
       const Doing doing = SystemThreads::Ask(thread);
       if (doing == Doing::kRuns) return last_runner_ = thread.id, Hold::kWork;
-      if (doing == Doing::kAwaitsDisk) hold = Hold::kDisk;
+      if (TakesRealTime(doing)) hold = Hold::kDisk;
       if (doing == Doing::kSleeps && thread.id == thread.process && !thread.IsSupervisor()) sleepers.push_back(&thread);
       if (doing == Doing::kStands && thread.id == thread.process) standing_.insert(thread.id);
       has_lost_ |= doing == Doing::kGone;

@@ -42,6 +42,11 @@ pid_t FieldOf(std::string_view status, std::string_view name) {
   return at == std::string_view::npos ? 0 : static_cast<pid_t>(NumberAt(status.substr(at + name.size())));
 }
 
+pid_t TracerOf(const SystemThread& thread) {
+  std::array<char, 512> room{};
+  return FieldOf(Read(Open(thread, "status"), room), "\nTracerPid:\t");
+}
+
 int64_t NumberIn(const Descriptor& file) {
   std::array<char, 96> room{};
   return NumberAt(Read(file, room));
@@ -152,6 +157,8 @@ Doing SystemThreads::Ask(SystemThread& thread) {
     case 'S':
     case 'I':
       return Doing::kSleeps;
+    case 't':
+      return TracerOf(thread) == gettid() ? Doing::kStands : Doing::kAwaitsTracer;
     default:
       return Doing::kStands;
   }

@@ -18,7 +18,8 @@
 
 namespace csnake::runner {
 
-enum class Doing : uint8_t { kRuns, kAwaitsDisk, kSleeps, kStands, kGone };  // kStands: it is stopped, or a zombie.
+// kAwaitsTracer: another thread than the one that asks has stopped it with ptrace. kStands: it is stopped otherwise, or a zombie.
+enum class Doing : uint8_t { kRuns, kAwaitsDisk, kAwaitsTracer, kSleeps, kStands, kGone };
 
 struct SystemThread {
   pid_t id = 0;

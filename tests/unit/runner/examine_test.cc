@@ -1,5 +1,6 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <sys/ptrace.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -10,6 +11,7 @@
 #include <csignal>
 #include <cstdio>
 #include <cstring>
+#include <future>
 #include <string>
 #include <vector>
 
@@ -19,6 +21,8 @@
 #include "runner/examine/log_join.h"
 #include "runner/examine/sockets.h"
 #include "runner/examine/symbols.h"
+#include "runner/examine/unwinder.h"
+#include "runner/intercept/keeper/threads.h"
 #include "runner/process/descriptor.h"
 
 namespace csnake::runner {
@@ -132,6 +136,23 @@ TEST(Follower, TakesTheStackOfAWriteThatBypassesTheLibraryAndLetsTheProcessGoOn)
   EXPECT_EQ(writes.front().text, "the lease is over\n");
   EXPECT_EQ(Symbols().Name(writes.front().stack).stack.at(0).function,
             "csnake::runner::(anonymous namespace)::KeepComplaining");
+}
+
+// Simulated time jumps over a thread that stands. It would jump over each write of one that is followed.
+TEST(SystemThreads, AThreadThatATracerHasStoppedStandsOnlyForThatTracer) {
+  const pid_t child = fork();
+  ASSERT_GE(child, 0);
+  if (child == 0) _exit(pause());
+  auto threads = SystemThreads::Make();
+  ASSERT_TRUE(threads);
+  threads->AddSupervisor(child);
+  SystemThread& thread = *threads->Find(child);
+  EXPECT_TRUE(Seize(child, 0) && ptrace(PTRACE_INTERRUPT, child, nullptr, nullptr) == 0 &&
+              waitpid(child, nullptr, 0) == child);
+  EXPECT_EQ(SystemThreads::Ask(thread), Doing::kStands);
+  EXPECT_EQ(std::async(std::launch::async, SystemThreads::Ask, std::ref(thread)).get(), Doing::kAwaitsTracer);
+  kill(child, SIGKILL);
+  EXPECT_EQ(waitpid(child, nullptr, 0), child);
 }
 
 TEST(Symbols, NamesThePackageWithDebugFilesOnlyForAPackagedProgram) {
