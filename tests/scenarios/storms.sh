@@ -75,8 +75,10 @@ if [[ ${1:-} == healthy ]]; then
   exit 0
 fi
 (($# > 0)) || set -- source time-out slower flag library file new-file script settings variable
-kinds=()
+# A gate's budget is real time, so no more of them run at once than can share the cores within it.
+kinds=() at_once=$((2 * $(nproc)))
 for kind in "$@"; do
+  ((${#kinds[@]} < at_once)) || wait "${kinds[-at_once]}"
   try "$kind" &
   kinds+=($!)
 done
